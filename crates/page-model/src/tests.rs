@@ -463,6 +463,7 @@ mod suspended;
 mod tab;
 mod time;
 mod tour;
+mod told_story;
 mod topology;
 mod withdrawn;
 mod zones;

@@ -138,11 +138,12 @@ impl Narrator<'_> {
             // A topology's opening says what is assumed of the cluster. Trouble matters more, and
             // the other views have sentences of their own.
             let opening = scenario.opening.get(lang);
-            if is_topology
+            let introduces_topology = is_topology
                 && !opening.is_empty()
                 && self.focus.scene.zoom == ZoomLevel::Cluster
-                && self.state.runs.verdict(cluster).health == Health::Healthy
-            {
+                && self.state.runs.verdict(cluster).health == Health::Healthy;
+            // A story without a setup step has started no step that could show its opening.
+            if introduces_topology || self.state.follows_started_step() {
                 sentence = opening.to_owned();
             }
         }
