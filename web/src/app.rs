@@ -77,6 +77,8 @@ pub(crate) struct App {
     saved_view: TabView,
     /// Hands each frame of the picture to its component.
     feed: Rc<SceneFeed>,
+    /// The title with which the document was loaded.
+    page_title: String,
     /// Whether the first run has been drawn.
     is_ready: bool,
     /// The animation frame that has been requested.
@@ -167,6 +169,7 @@ impl Component for App {
             _story: frame_messages::on_parent_message(ctx.link().callback(ScreenMsg::FromStory)),
             pending_line: None,
             feed: Rc::default(),
+            page_title: effects::title(),
             is_ready: false,
         };
         app.perform_effects(ctx, Update { redraw: true, effects });
@@ -239,14 +242,8 @@ impl Component for App {
         if let Some(id) = self.pending_focus.take() {
             effects::focus(&id);
         }
-        if let Some(title) = self
-            .model
-            .choices
-            .classroom
-            .title(self.model.runs.run().scenario(), self.model.choices.lang)
-        {
-            effects::set_title(&title);
-        }
+        let title = self.model.state().document_title();
+        effects::set_title(title.as_ref().unwrap_or(&self.page_title));
         if let Some(line) = self.pending_line.take() {
             editor::select_line(line);
         }
@@ -526,8 +523,12 @@ impl App {
                 }
                 Effect::SetAddress(address) => {
                     share::set_address(&address);
-                    self.mark_address_applied();
+                    // A stored run is not told step by step, so a reload has to open the link.
+                    if !self.model.state().is_reading_story() {
+                        self.mark_address_applied();
+                    }
                 }
+                Effect::SetFragmentLink(link) => share::set_fragment_link(&link),
                 Effect::Download { name, kind, text } => share::download_text(&name, kind, &text),
                 Effect::DownloadPng { name, svg } => pictures::download_png(name, &svg),
                 Effect::DownloadPngArchive { name, pictures: svgs } => {

@@ -95,6 +95,10 @@ pub(crate) fn set_title(title: &str) {
     }
 }
 
+pub(crate) fn title() -> String {
+    document().map(|document| document.title()).unwrap_or_default()
+}
+
 /// Sets the colours of the document.
 pub(crate) fn set_theme(theme: Theme) {
     set_root_attribute("data-theme", theme.name());

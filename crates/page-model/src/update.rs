@@ -83,6 +83,7 @@ impl Model {
         }
         update.effects.extend(self.sync_editor());
         self.refresh();
+        update.effects.extend(self.sync_told_address());
         update.redraw |= std::mem::take(&mut self.needs_redraw);
         update
     }

@@ -38,6 +38,13 @@ pub(crate) fn set_address(address: &str) {
     }
 }
 
+/// Replaces the link in the URL's fragment. An embed's picture behind it stays.
+pub(crate) fn set_fragment_link(link: &str) {
+    let fragment = address().fragment;
+    let rest = fragment.find('&').map_or("", |start| &fragment[start..]);
+    set_address(&format!("#{link}{rest}"));
+}
+
 /// Calls back whenever the fragment is changed by hand.
 pub(crate) fn on_fragment_change(callback: impl Fn(Address) + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;

@@ -28,6 +28,7 @@ use text::{Lang, text};
 
 use super::file::FileText;
 use super::share::Address;
+use crate::runs::texts::tab_title;
 use crate::messages::{Effect, Update};
 use crate::runs::storage::StorageArea;
 use answers::CollectedAnswers;
@@ -497,8 +498,7 @@ impl Classroom {
             CoursePage::Trainer(_) => lang.text("trainer-title"),
             CoursePage::Editor(_) => lang.text("editor-title"),
         };
-        // A tab's title is plain text, so the backticks around code are dropped.
-        Some(format!("{} · RegionScope", name.replace('`', "")))
+        Some(tab_title(name))
     }
 }
 

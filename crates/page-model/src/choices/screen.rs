@@ -14,6 +14,7 @@ use view::picture::{ClickTarget, Size};
 use super::settings::RegionDisplay;
 use super::state::State;
 use super::story_frame::{StoryFrame, StoryMessage};
+use crate::runs::texts::tab_title;
 
 /// The layout around the picture. What the visitor may do is decided by the `Activity`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -117,6 +118,15 @@ impl Screen {
 }
 
 impl State<'_> {
+    /// The document's title, for a told story or a page of the course. Others keep their own.
+    pub fn document_title(self) -> Option<String> {
+        let scenario = self.runs.run().scenario();
+        if self.runs.is_told_story() {
+            return Some(tab_title(scenario.title.get(self.choices.lang)));
+        }
+        self.choices.classroom.title(scenario, self.choices.lang)
+    }
+
     /// Whether commands can be typed.
     pub fn has_console(self) -> bool {
         self.choices.mode == LayoutMode::Lab || self.activity().needs_console()

@@ -51,6 +51,8 @@ pub struct Tour {
     pub(crate) is_unfolded: bool,
     /// Whether the visitor has taken a step or acted, even if that was undone since.
     pub(crate) has_begun: bool,
+    /// The number of a told story's steps that the link in the address has played.
+    pub(crate) steps_in_address: usize,
 }
 
 impl Default for Tour {
@@ -62,6 +64,7 @@ impl Default for Tour {
             has_left: false,
             is_unfolded: false,
             has_begun: false,
+            steps_in_address: 0,
         }
     }
 }
@@ -145,18 +148,21 @@ impl State<'_> {
         so_far.all(|action| action.step.is_some()) && self.runs.on_screen().has_scenario_releases()
     }
 
+    /// Whether a told story is shown, and its reader has not taken over.
+    pub fn is_reading_story(self) -> bool {
+        self.runs.is_told_story() && self.is_on_tour()
+    }
+
     /// Whether the screen is about the step that was started last: in the editor, and in a told
     /// story until its reader takes over.
     pub(crate) fn follows_started_step(self) -> bool {
-        self.choices.classroom.editor().is_some()
-            || (self.runs.is_told_story() && self.is_on_tour())
+        self.choices.classroom.editor().is_some() || self.is_reading_story()
     }
 
     /// Whether a told story waits for its reader. Its clock stands still then, because the length
     /// of a pause can decide what the next step shows.
     pub(crate) fn is_between_told_steps(self) -> bool {
-        self.runs.is_told_story()
-            && self.is_on_tour()
+        self.is_reading_story()
             && self.runs.is_live()
             && self.runs.run().is_idle()
             && !self.choices.action.is_pending()

@@ -82,6 +82,8 @@ pub enum Effect {
     /// Copy this text to the clipboard, and report whether that worked.
     CopyToClipboard(String),
     SetAddress(String),
+    /// Replace the link in the address's fragment. Unlike `SetAddress`, a reload opens it.
+    SetFragmentLink(String),
     /// Offer a text as a download.
     Download {
         name: String,

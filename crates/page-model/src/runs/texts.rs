@@ -11,3 +11,8 @@ pub(crate) fn file_error_text(error: &scenario::FileError) -> Text {
 pub(crate) fn text_for_key(key: &'static str) -> Text {
     Text::from_fn(|lang| lang.text(key).to_owned())
 }
+
+/// The title of a tab that shows `name`. It is plain text, without the backticks around code.
+pub(crate) fn tab_title(name: &str) -> String {
+    format!("{} · RegionScope", name.replace('`', ""))
+}

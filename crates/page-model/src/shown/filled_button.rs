@@ -83,7 +83,7 @@ impl Shown {
 
     /// The meaning of the filled button, while the visitor is on the tour.
     pub(crate) fn next_on_tour(&self, state: State<'_>) -> Option<TourNext> {
-        if state.runs.is_told_story() && state.is_on_tour() {
+        if state.is_reading_story() {
             return Some(match state.runs.run().next_step() {
                 _ if !state.is_between_told_steps() => TourNext::Skip,
                 Some(step) => TourNext::Step(step),

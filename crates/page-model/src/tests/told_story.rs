@@ -3,6 +3,7 @@
 use super::guide::watch;
 use super::tour::open_link;
 use super::*;
+use crate::choices::tour::TourMsg;
 
 /// A story without a setup step.
 const STORY: &str = "scenario two-stores
@@ -37,6 +38,26 @@ fn reader(link: &str) -> Model {
     model
 }
 
+/// Turns a page and plays it to its end. Returns the link that this has put into the address.
+fn turn_page(model: &mut Model, msg: TourMsg) -> String {
+    let mut effects = model.update(msg.into()).effects;
+    for _ in 0..10_000 {
+        match effects.pop() {
+            Some(Effect::SetFragmentLink(link)) => return link,
+            Some(Effect::Send(msg) | Effect::SendNextTurn(msg)) => {
+                effects.extend(model.update(msg).effects);
+            }
+            Some(_) => {}
+            None => {
+                effects.extend(model.update(TICK).effects);
+                while model.work_slice() {}
+                effects.extend(model.end_frame().effects);
+            }
+        }
+    }
+    panic!("the address has not changed");
+}
+
 #[test]
 fn a_story_without_a_setup_step_opens_with_its_own_sentence() {
     let model = reader(&link());
@@ -44,4 +65,28 @@ fn a_story_without_a_setup_step_opens_with_its_own_sentence() {
     let narration = model.shown.narration();
     assert_eq!(narration.headline, "Two stores fail");
     assert_eq!(narration.sentence, "Writes stop for a minute.");
+}
+
+#[test]
+fn the_address_follows_the_reader_so_that_a_reload_keeps_the_step() {
+    let pages = [
+        (TourMsg::NextStep, "The first store stops"),
+        (TourMsg::NextStep, "The second store stops"),
+        (TourMsg::PreviousStep, "The first store stops"),
+        (TourMsg::PreviousStep, "Two stores fail"),
+    ];
+    let mut model = reader(&link());
+    for (msg, headline) in pages {
+        let address = turn_page(&mut model, msg);
+        let moment = model.runs.shown_at();
+
+        model = reader(&address);
+
+        assert!(model.state().is_reading_story(), "{headline}");
+        assert_eq!(model.shown.narration().headline, headline);
+        assert_eq!(model.runs.shown_at(), moment, "{headline}");
+        assert_eq!(model.choices.share.run_notices, [], "{headline}");
+        let title = model.state().document_title();
+        assert_eq!(title.as_deref(), Some("Two stores fail · RegionScope"));
+    }
 }

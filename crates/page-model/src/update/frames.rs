@@ -270,6 +270,7 @@ impl Model {
         effects.extend(self.sync_editor());
         self.refresh();
         effects.extend(self.sync_comparison());
+        effects.extend(self.sync_told_address());
         update.redraw |= std::mem::take(&mut self.needs_redraw) || !effects.is_empty();
         update.effects.extend(effects);
         update

@@ -139,7 +139,7 @@ impl Model {
         let mut update = match opened {
             // The address names no run.
             Ok(None) => Update::nothing(),
-            // Without `MarkAddressApplied`, a reload begins the story again.
+            // Without `MarkAddressApplied`, a reload opens the story again.
             Ok(Some(opened)) if is_link && self.can_tell(&opened) => {
                 return self.begin_told_story(opened);
             }

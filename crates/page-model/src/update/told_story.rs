@@ -6,7 +6,7 @@ use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, RunRecord, SavedRun, Sc
 use crate::Model;
 use crate::choices::screen::LayoutMode;
 use crate::choices::tour::TourMsg;
-use crate::messages::Update;
+use crate::messages::{Effect, Update};
 use crate::runs::RunKind;
 use crate::runs::clock::PlayMode;
 use crate::runs::session::AfterReplay;
@@ -60,10 +60,36 @@ impl Model {
             opened.saved.record = record_of_opening(&opened.saved.scenario);
             opened.outcome = None;
         }
+        self.choices.tour.steps_in_address = opened.saved.record.inputs.len();
         let update = self.open_shared_run(opened, RunKind::Viewed);
         self.runs.told_story = Some(self.runs.current.scenario.clone());
         self.choices.tour.is_unfolded = false;
         update
+    }
+
+    /// Puts the link to the shown step into the address when the reader has reached another one, so
+    /// that a reload returns to it. Browser storage would not do: a frame and a file may have none.
+    pub(super) fn sync_told_address(&mut self) -> Option<Effect> {
+        if self.runs.current.is_replaying() || !self.state().is_between_told_steps() {
+            return None;
+        }
+        let step_count = self.runs.started_steps().count();
+        if step_count == self.choices.tour.steps_in_address {
+            return None;
+        }
+        self.choices.tour.steps_in_address = step_count;
+
+        if self.runs.told_step_count() == 0 {
+            let story = Scenario::clone(&self.runs.current.scenario);
+            return Some(Effect::SetFragmentLink(SavedRun::at_start(story).to_link()));
+        }
+        // A link cannot end in the middle of a simulated millisecond. Capturing finishes it.
+        if self.runs.run().is_mid_moment() {
+            self.runs.current.capture();
+        }
+        // If the steps make the link too long, the address keeps the one that can be opened.
+        let link = self.saved_screen().to_link(&self.runs.saved_run(), self.runs.run());
+        link.ok().map(Effect::SetFragmentLink)
     }
 
     /// Handles Page Down. It returns a reader who has taken over to the story, and does nothing

@@ -36,7 +36,7 @@ pub(crate) fn link_row(model: &Model, send: &Callback<Msg>) -> Html {
         _ => None,
     };
     let is_story = model.runs.is_told_story();
-    let is_reading = is_story && model.state().is_on_tour();
+    let is_reading = model.state().is_reading_story();
     let props = LinkProps {
         has_why: model.shown.narration().why.is_some() || model.choices.mode == LayoutMode::Lab,
         can_undo: model.state().can_undo(),
