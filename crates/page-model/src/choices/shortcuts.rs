@@ -53,16 +53,21 @@ impl State<'_> {
             rows.push(ListedShortcut { keys: vec!["Enter"], description_key: "key-outage" });
         }
         if self.runs.is_told_story() {
-            let keys = vec!["PageUp", "PageDown"];
+            let mut keys = vec!["←", "→", "PageUp", "PageDown"];
+            keys.retain(|key| self.turns_story_page(&keystroke(key, is_full_screen)));
             rows.push(ListedShortcut { keys, description_key: "key-story-step" });
         }
         rows.push(ListedShortcut { keys: vec!["Tab"], description_key: "key-tab" });
         rows
     }
 
+    fn turns_story_page(self, stroke: &Keystroke) -> bool {
+        self.runs.is_told_story() && story_key_msg(stroke, self.choices.mode).is_some()
+    }
+
     /// Whether the key sends the same message as in the lab, and the activity accepts that.
     fn works_as_in_lab(self, stroke: &Keystroke) -> bool {
-        if self.runs.is_told_story() && story_key_msg(stroke).is_some() {
+        if self.turns_story_page(stroke) {
             return false;
         }
         let has_character_keys = true;

@@ -55,11 +55,14 @@ pub fn key_msg(stroke: &Keystroke, mode: LayoutMode, has_shortcuts: bool) -> Opt
 }
 
 /// The message for a key that pages through a told story, as those of a presentation remote do.
-pub fn story_key_msg(stroke: &Keystroke) -> Option<Msg> {
+/// The lab keeps its arrows, which step through the events.
+pub fn story_key_msg(stroke: &Keystroke, mode: LayoutMode) -> Option<Msg> {
     match stroke.key.as_str() {
         _ if stroke.with_control => None,
         "PageDown" => Some(TourMsg::NextStep.into()),
         "PageUp" => Some(TourMsg::PreviousStep.into()),
+        "ArrowRight" if mode != LayoutMode::Lab => Some(TourMsg::NextStep.into()),
+        "ArrowLeft" if mode != LayoutMode::Lab => Some(TourMsg::PreviousStep.into()),
         _ => None,
     }
 }

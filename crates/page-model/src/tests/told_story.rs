@@ -90,3 +90,17 @@ fn the_address_follows_the_reader_so_that_a_reload_keeps_the_step() {
         assert_eq!(title.as_deref(), Some("Two stores fail · RegionScope"));
     }
 }
+
+#[test]
+fn the_arrows_turn_the_pages_except_in_the_lab() {
+    let paging_keys = |model: &Model| {
+        let mut rows = model.state().listed_shortcuts(false).into_iter();
+        rows.find(|row| row.description_key == "key-story-step").expect("it is listed").keys
+    };
+    let mut model = reader(&link());
+    assert_eq!(paging_keys(&model), ["←", "→", "PageUp", "PageDown"]);
+
+    send(&mut model, ScreenMsg::ToggleLab.into());
+
+    assert_eq!(paging_keys(&model), ["PageUp", "PageDown"]);
+}
