@@ -14,6 +14,22 @@ pub enum DrawerTab {
     Monitoring,
 }
 
+impl DrawerTab {
+    /// The word for the tab in a link.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            DrawerTab::Console => "console",
+            DrawerTab::Log => "log",
+            DrawerTab::Monitoring => "monitoring",
+        }
+    }
+
+    pub(crate) fn from_name(name: &str) -> Option<DrawerTab> {
+        let tabs = [DrawerTab::Console, DrawerTab::Log, DrawerTab::Monitoring];
+        tabs.into_iter().find(|tab| tab.name() == name)
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DrawerMsg {
     Open(DrawerTab),

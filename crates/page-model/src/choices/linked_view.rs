@@ -10,6 +10,8 @@
 //! | `cluster INDEX` | The cluster to show where only one fits |
 //! | `select store:5` | The selected part of the cluster |
 //! | `step NUMBER`, `event CLUSTER ID at MILLISECONDS`, `divergence` | The visited landmark |
+//! | `lab` | The lab is open |
+//! | `inspector TAG`, `drawer console`, `drawer log`, `drawer monitoring` | Its instruments |
 //! | `rows …` | The rows of the view Messages: see `linked_rows.rs` |
 //!
 //! A line that cannot be read is skipped, so that a view of a later version costs only itself.
@@ -17,10 +19,12 @@
 use scenario::SavedScreen;
 use sim::{EventId, Millis, RegionId, TableId};
 use view::EntityRef;
+use view::inspect::Tab;
 use view::picture::ClickTarget;
 use view::scene::{Layer, Layers, ZoomLevel};
 use view::sequence::Page;
 
+use super::drawer::DrawerTab;
 pub(crate) use super::linked_rows::LinkedRows;
 use crate::runs::landmark::ClusterEvent;
 
@@ -44,6 +48,9 @@ pub(crate) struct LinkedView {
     pub(crate) selected: Option<EntityRef>,
     pub(crate) landmark: Option<LinkedLandmark>,
     pub(crate) rows: LinkedRows,
+    pub(crate) is_lab: bool,
+    pub(crate) inspector: Option<Tab>,
+    pub(crate) drawer: Option<DrawerTab>,
 }
 
 /// The screen that shows the messages about `region` around `moment`, in all clusters.
@@ -66,7 +73,7 @@ impl LinkedView {
         view
     }
 
-    fn read_line(&mut self, line: &str) -> Option<()> {
+    pub(super) fn read_line(&mut self, line: &str) -> Option<()> {
         let words: Vec<&str> = line.split(' ').collect();
         match words[..] {
             ["open", ..] => self.zoom = Some(parse_zoom(&words[1..])?),
@@ -89,6 +96,11 @@ impl LinkedView {
             }
             ["divergence"] => self.landmark = Some(LinkedLandmark::Divergence),
             ["rows", ..] => self.rows.read(&words[1..])?,
+            ["lab"] => self.is_lab = true,
+            ["inspector", tag] => {
+                self.inspector = Tab::ALL.iter().copied().find(|tab| tab.tag() == tag);
+            }
+            ["drawer", name] => self.drawer = DrawerTab::from_name(name),
             _ => return None,
         }
         Some(())
@@ -125,6 +137,16 @@ impl LinkedView {
             None => {}
         }
         lines.extend(self.rows.to_lines().iter().map(|words| format!("rows {words}")));
+
+        if self.is_lab {
+            lines.push("lab".to_owned());
+        }
+        if let Some(tab) = self.inspector {
+            lines.push(format!("inspector {}", tab.tag()));
+        }
+        if let Some(tab) = self.drawer {
+            lines.push(format!("drawer {}", tab.name()));
+        }
         lines
     }
 }

@@ -1,6 +1,7 @@
 //! A link shows what its sender saw, and a link or a reload keeps an action that was waiting.
 
 use scenario::{HandIn, OpenedRun};
+use view::inspect::Tab;
 use view::scene::{Layer, ZoomLevel};
 
 use super::guide::watch;
@@ -8,7 +9,9 @@ use super::tab::MemoryArea;
 use super::tour::{click, front_page};
 use super::*;
 use crate::choices::action::InputSubmission;
+use crate::choices::drawer::{DrawerMsg, DrawerTab};
 use crate::choices::menu::{MenuAnchor, MenuItem};
+use crate::choices::panel::{PanelTab, SidePanelMsg};
 use crate::choices::tab_view::TabView;
 use crate::choices::tour::TourMsg;
 use crate::choices::viewing::ViewMsg;
@@ -302,4 +305,20 @@ fn the_front_page_leads_to_each_branch_also_after_a_reload() {
     send(&mut reloaded, Msg::Guide(GuideMsg::ClickButton("action:more".to_owned(), None)));
     let menu = reloaded.choices.overlays.menu.expect("More has a menu");
     assert!(menu.items.contains(&MenuItem::Branches("Branches and bookmarks")));
+}
+
+#[test]
+fn a_link_from_the_lab_opens_the_lab_with_its_instruments() {
+    let mut sender = front_page();
+    type_line(&mut sender, "stop store 1");
+    assert_eq!(open(&link_of(&mut sender)).choices.mode, LayoutMode::Playground);
+    send(&mut sender, ScreenMsg::ToggleLab.into());
+    send(&mut sender, Msg::SidePanel(SidePanelMsg::Open(Tab::Tables)));
+    send(&mut sender, Msg::Drawer(DrawerMsg::Open(DrawerTab::Monitoring)));
+
+    let receiver = open(&link_of(&mut sender));
+
+    assert_eq!(receiver.choices.mode, LayoutMode::Lab);
+    assert_eq!(receiver.state().open_tab(), PanelTab::Inspector(Tab::Tables));
+    assert_eq!(receiver.choices.drawer.tab, Some(DrawerTab::Monitoring));
 }

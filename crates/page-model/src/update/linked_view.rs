@@ -12,12 +12,19 @@ use view::scene::Layer;
 use crate::Model;
 use crate::choices::action::ActionInProgress;
 use crate::choices::linked_view::{LinkedLandmark, LinkedRows, LinkedView};
+use crate::choices::panel::PanelTab;
+use crate::choices::screen::LayoutMode;
 use crate::messages::SeekTarget;
 use crate::runs::landmark::Landmark;
 
 impl Model {
     /// The shown view, and the rest of a clicked action, for a link or a run file.
     pub(crate) fn saved_screen(&self) -> SavedScreen {
+        let waiting = self.choices.action.pending().to_vec();
+        SavedScreen { view: self.shown_view().to_lines(), waiting }
+    }
+
+    pub(super) fn shown_view(&self) -> LinkedView {
         let focus = self.shown.focus();
         let viewing = &self.choices.viewing;
         let landmark = self.runs.playback.visited.and_then(|landmark| match landmark {
@@ -33,7 +40,7 @@ impl Model {
             Some(_) => LinkedRows::from_choices(viewing.sequence),
             None => LinkedRows::default(),
         };
-        let view = LinkedView {
+        let mut view = LinkedView {
             zoom: Some(focus.scene.zoom),
             layers: Some(focus.scene.layers),
             shows_all_regions: viewing.shows_all_regions,
@@ -43,18 +50,34 @@ impl Model {
             selected: self.choices.selected(),
             landmark,
             rows,
+            ..LinkedView::default()
         };
-        SavedScreen { view: view.to_lines(), waiting: self.choices.action.pending().to_vec() }
+
+        if self.choices.mode == LayoutMode::Lab {
+            view.is_lab = true;
+            view.drawer = self.choices.drawer.tab;
+            if let PanelTab::Inspector(tab) = self.state().open_tab() {
+                view.inspector = Some(tab);
+            }
+        }
+        view
     }
 
     /// Takes over the screen of the run that has just been opened. Its view follows after the
     /// replay.
     pub(super) fn restore_screen(&mut self, SavedScreen { view, waiting }: SavedScreen) {
         self.choices.action = ActionInProgress::resume(waiting);
-        if view.is_empty() {
-            return;
+        if !view.is_empty() {
+            self.show_view_after_replay(LinkedView::from_lines(&view));
         }
-        self.choices.linked_view = Some(LinkedView::from_lines(&view));
+    }
+
+    pub(super) fn show_view_after_replay(&mut self, view: LinkedView) {
+        // The lab opens at once, so that the layout does not change at the end of the replay.
+        if view.is_lab {
+            self.open_lab();
+        }
+        self.choices.linked_view = Some(view);
         if !self.runs.current.is_replaying() {
             self.show_linked_view();
         }
@@ -71,6 +94,7 @@ impl Model {
             self.visit_linked_landmark(landmark);
         }
         self.choices.select(view.selected);
+        self.show_linked_instruments(&view);
         self.choices.viewing.shows_all_regions = view.shows_all_regions;
         if let Some(index) = view.single_cluster {
             self.choices.viewing.single_cluster = index.min(self.runs.run().clusters().len() - 1);
@@ -92,6 +116,19 @@ impl Model {
             if layers.has(layer) != self.shown.focus().scene.layers.has(layer) {
                 self.choices.viewing.overrides.set_layer(layer, layers.has(layer));
             }
+        }
+    }
+
+    /// Opens the sender's inspector and drawer. An embed and the course have none of the lab's.
+    fn show_linked_instruments(&mut self, view: &LinkedView) {
+        if !view.is_lab || self.choices.mode != LayoutMode::Lab {
+            return;
+        }
+        self.choices.drawer.tab = view.drawer;
+        if let Some(tab) = view.inspector.map(PanelTab::Inspector)
+            && tab != self.state().open_tab()
+        {
+            self.choices.panel.choose(tab);
         }
     }
 
