@@ -330,7 +330,7 @@ impl App {
     fn persist_view(&mut self) {
         if self.storage.is_some()
             && !self.model.runs.playback.is_scrubbing()
-            && let Some(view) = TabView::from_state(self.model.state())
+            && let Some(view) = self.model.tab_view()
             && view != self.saved_view
         {
             view.save(&storage::session());

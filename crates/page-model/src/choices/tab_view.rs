@@ -1,5 +1,5 @@
-//! What a tab remembers across a reload, apart from its run: the shown moment, whether the clock
-//! stands, an open debrief or inspector, the student's place and predictions in a lesson, the
+//! What a tab remembers across a reload, apart from its run: the shown moment and view, whether the
+//! clock stands, an open debrief or inspector, the student's place and predictions in a lesson, the
 //! console's recent entries, the rest of a clicked action, the acts of the tour that were seen, and
 //! the help that was taken in each exercise.
 //!
@@ -8,6 +8,7 @@
 //! ```text
 //! run drill-partition 5 3
 //! look at 19000
+//! view open cluster
 //! paused
 //! then start store 5
 //! seen tour-replica
@@ -31,6 +32,7 @@ use super::classroom::debrief::{AttemptEnd, DebriefState};
 use super::classroom::lesson::{LessonPlace, LessonState};
 use super::console::ConsoleTranscript;
 use super::drawer::DrawerTab;
+use super::linked_view::LinkedView;
 use super::state::State;
 use crate::runs::session::Session;
 use crate::runs::storage::StorageArea;
@@ -44,6 +46,8 @@ pub struct TabView {
     run: String,
     /// The shown moment; `None` for the newest.
     pub cursor: Option<Millis>,
+    /// The view, as a link has it. `None` in the course, whose steps choose their own.
+    pub(crate) linked: Option<LinkedView>,
     pub(crate) is_paused: bool,
     /// The inputs of a clicked action that were held back until a wait ends.
     pub(crate) waiting: Vec<RunInput>,
@@ -62,14 +66,11 @@ pub struct TabView {
 }
 
 impl TabView {
-    /// What the page shows now. `None` during a replay, which has not reached that yet.
-    pub fn from_state(State { runs, choices }: State<'_>) -> Option<TabView> {
-        if runs.current.is_replaying() {
-            return None;
-        }
-        Some(TabView {
+    pub(crate) fn new(State { runs, choices }: State<'_>, linked: Option<LinkedView>) -> TabView {
+        TabView {
             run: run_label(&runs.current),
             cursor: runs.playback.cursor,
+            linked,
             is_paused: !runs.playback.clock.is_playing(),
             waiting: choices.action.pending().to_vec(),
             seen_acts: choices.tour.seen_act_ids(),
@@ -83,7 +84,7 @@ impl TabView {
                 lang: choices.lang,
             },
             help: choices.classroom.stored.help.clone(),
-        })
+        }
     }
 
     pub fn load(tab_area: &impl StorageArea) -> TabView {
@@ -116,6 +117,7 @@ impl TabView {
         match words[..] {
             ["run", ..] => self.run = words[1..].join(" "),
             ["look", "at", ms] => self.cursor = Some(Millis(ms.parse().ok()?)),
+            ["view", ..] => self.linked.get_or_insert_default().read_line(&words[1..].join(" "))?,
             ["paused"] => self.is_paused = true,
             ["then", ..] => self.waiting.push(SavedScreen::parse_waiting(&words[1..].join(" "))?),
             ["seen", id] => self.seen_acts.push(id.to_owned()),
@@ -145,6 +147,9 @@ impl fmt::Display for TabView {
         writeln!(f, "run {}", self.run)?;
         if let Some(Millis(ms)) = self.cursor {
             writeln!(f, "look at {ms}")?;
+        }
+        for line in self.linked.map(LinkedView::to_lines).unwrap_or_default() {
+            writeln!(f, "view {line}")?;
         }
         if self.is_paused {
             writeln!(f, "paused")?;

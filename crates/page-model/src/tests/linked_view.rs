@@ -33,7 +33,7 @@ pub(super) fn open(link: &str) -> Model {
 
 fn reload(model: &mut Model) -> Model {
     let area = MemoryArea::default();
-    TabView::from_state(model.state()).expect("no replay is under way").save(&area);
+    model.tab_view().expect("no replay is under way").save(&area);
     let mut reloaded =
         front_page().with_restored_runs(&model.runs.journal(&[]), PreviousExit::Left);
     reloaded.restore_view(&TabView::load(&area));
@@ -321,4 +321,24 @@ fn a_link_from_the_lab_opens_the_lab_with_its_instruments() {
     assert_eq!(receiver.choices.mode, LayoutMode::Lab);
     assert_eq!(receiver.state().open_tab(), PanelTab::Inspector(Tab::Tables));
     assert_eq!(receiver.choices.drawer.tab, Some(DrawerTab::Monitoring));
+}
+
+#[test]
+fn a_reload_keeps_the_distance_the_layers_and_the_releases_side_by_side() {
+    let picture = |model: &Model| {
+        let focus = model.shown.focus();
+        (focus.scene.zoom, focus.scene.layers, focus.panels.clone())
+    };
+    let mut model = front_page();
+    type_line(&mut model, "stop store 1");
+    frame(&mut model);
+
+    for msg in [ViewMsg::ToggleLayer(Layer::Monitoring), ViewMsg::ToggleBoth, ViewMsg::Messages] {
+        let before = picture(&model);
+        send(&mut model, Msg::View(msg));
+        replay(&mut model);
+
+        assert_ne!(picture(&model), before, "{msg:?}");
+        assert_eq!(picture(&reload(&mut model)), picture(&model), "{msg:?}");
+    }
 }

@@ -16,7 +16,7 @@ use crate::choices::tab_view::TabView;
 /// The view of `model`, after it has been written to a tab's storage and read again.
 fn stored_view(model: &Model) -> TabView {
     let area = MemoryArea::default();
-    TabView::from_state(model.state()).expect("no replay is under way").save(&area);
+    model.tab_view().expect("no replay is under way").save(&area);
     TabView::load(&area)
 }
 

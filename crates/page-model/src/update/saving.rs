@@ -88,6 +88,16 @@ impl Model {
         self
     }
 
+    /// The state of the screen, for a reload. `None` during a replay, which has not reached it yet.
+    pub fn tab_view(&self) -> Option<TabView> {
+        if self.runs.current.is_replaying() {
+            return None;
+        }
+        let is_course = self.choices.classroom.page.is_some();
+        let linked = if is_course { None } else { Some(self.shown_view()) };
+        Some(TabView::new(self.state(), linked))
+    }
+
     /// Returns to what a reloaded tab was showing, if `view` is about the run that it has opened.
     pub fn restore_view(&mut self, view: &TabView) -> Vec<Effect> {
         if let Some(CoursePage::Dealing(dealing)) = &mut self.choices.classroom.page {
@@ -114,6 +124,10 @@ impl Model {
         }
         if let Some(lesson) = self.choices.classroom.lesson_mut() {
             lesson.restore_place(&view.lesson_place, &self.runs.current.scenario.steps);
+        }
+
+        if let Some(linked) = view.linked {
+            self.show_view_after_replay(linked);
         }
 
         let effects = view.debrief.map(|end| self.reopen_debrief(end)).unwrap_or_default();
