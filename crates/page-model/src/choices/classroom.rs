@@ -28,9 +28,9 @@ use text::{Lang, text};
 
 use super::file::FileText;
 use super::share::Address;
-use crate::runs::texts::tab_title;
 use crate::messages::{Effect, Update};
 use crate::runs::storage::StorageArea;
+use crate::runs::texts::tab_title;
 use answers::CollectedAnswers;
 use class_settings::ClassSettings;
 use dealing::DealingState;

@@ -1,7 +1,6 @@
 //! A link shows what its sender saw, and a link or a reload keeps an action that was waiting.
 
 use scenario::{HandIn, OpenedRun};
-use view::inspect::Tab;
 use view::scene::{Layer, ZoomLevel};
 
 use super::guide::watch;
@@ -11,7 +10,6 @@ use super::*;
 use crate::choices::action::InputSubmission;
 use crate::choices::drawer::{DrawerMsg, DrawerTab};
 use crate::choices::menu::{MenuAnchor, MenuItem};
-use crate::choices::panel::{PanelTab, SidePanelMsg};
 use crate::choices::tab_view::TabView;
 use crate::choices::tour::TourMsg;
 use crate::choices::viewing::ViewMsg;
@@ -333,9 +331,9 @@ fn a_reload_keeps_the_distance_the_layers_and_the_releases_side_by_side() {
     type_line(&mut model, "stop store 1");
     frame(&mut model);
 
-    for msg in [ViewMsg::ToggleLayer(Layer::Monitoring), ViewMsg::ToggleBoth, ViewMsg::Messages] {
+    for msg in [ViewMsg::ToggleLayer(Layer::Caches), ViewMsg::ToggleBoth, ViewMsg::Messages] {
         let before = picture(&model);
-        send(&mut model, Msg::View(msg));
+        send(&mut model, Msg::View(msg.clone()));
         replay(&mut model);
 
         assert_ne!(picture(&model), before, "{msg:?}");

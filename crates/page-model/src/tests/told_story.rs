@@ -49,7 +49,7 @@ fn turn_page(model: &mut Model, msg: TourMsg) -> String {
             }
             Some(_) => {}
             None => {
-                effects.extend(model.update(TICK).effects);
+                effects.extend(model.update(Msg::Frame(16.0)).effects);
                 while model.work_slice() {}
                 effects.extend(model.end_frame().effects);
             }
