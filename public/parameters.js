@@ -10,7 +10,10 @@
   // In the single file, scripts have `data:` addresses and there is no site.
   const { src } = /** @type {HTMLScriptElement} */ (document.currentScript);
   if (src.startsWith("http")) dataset.root = new URL("..", src).pathname;
-  if (query.get("embed") === "1") dataset.mode = "embed";
+  if (query.get("embed") === "1") {
+    dataset.mode = "embed";
+    delete dataset.waits;
+  }
   for (const name of ["actions", "touch", "open", "sequence", "side", "stage"]) {
     const value = query.get(name);
     if (value !== null) dataset[name] = value;

@@ -46,7 +46,9 @@ const describe = async (subject, form) => {
     const page = `${folder}course/index.html`;
     return { title, frame: `${page}${search({ embed: "1", theme })}#${run}`, link: `${page}#${run}`, least: "640" };
   }
-  let frame = `${folder}live.html${search({ actions, theme })}`;
+  // Without a picture, only the simulation can show a story's title and opening, so it loads at once.
+  const embed = "steps" in subject && !choice("poster") ? "1" : undefined;
+  let frame = `${folder}live.html${search({ embed, actions, theme })}`;
   if (choice("start") === "healthy") return { title, frame, link: frame, picture: `${folder}pictures/playground.svg` };
   frame += `#${run}`;
   const svg = subject[choice("column") ?? ""];

@@ -92,6 +92,8 @@
     while (Number(dataset.still ?? 0) < earlierStill) {
       if (!showNextStill()) break;
     }
+    // A frame that does not wait for a click is loading already.
+    if (dataset.mode === "embed" && !("waits" in dataset) && simulation === "loading") showStatus();
     if (dataset.touch !== "suggestion") return;
     answerWithStill();
     showStatus();

@@ -361,3 +361,21 @@ fn a_reader_pages_through_a_story_whose_clock_waits_and_can_take_over() {
     assert_eq!(page(&mut model, TourMsg::NextStep), ("Step 3".into(), 188));
     assert_eq!(filled_label(&model), "Start over");
 }
+
+#[test]
+fn the_embeds_picture_is_the_storys_opening_whichever_step_is_selected() {
+    let mut tab = editor_for(&playground_run(OUTAGE));
+    set(&mut tab, DraftField::Title, "Our outage");
+    set(&mut tab, DraftField::Opening, "Two of three");
+
+    let [first, second] = [1, 2].map(|step| {
+        tab.send(EditorMsg::Select(step));
+        tab.send(OutputMsg::OpenMenu);
+        tab.editor().posters.clone()
+    });
+
+    assert_eq!(first, second);
+    for poster in first {
+        assert!(poster.contains(">Our outage<") && poster.contains(">Two of three<"), "{poster}");
+    }
+}

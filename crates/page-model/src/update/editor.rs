@@ -10,13 +10,11 @@ mod rehearsal;
 use std::rc::Rc;
 
 use course::author::{OfferedGoals, look_for_scene};
-use figure::drawing::svg_file;
 use scenario::{Request, RunInput, SavedRun, Scenario};
 use sim::Millis;
-use view::picture::Size;
 use view::scene::SceneOverrides;
 
-use super::sharing::POSTER_SIZES;
+use super::told_story::opening_posters;
 use crate::Model;
 use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg, StoryEditor};
 use crate::messages::{Effect, Update};
@@ -71,13 +69,11 @@ impl Model {
     }
 
     pub(super) fn handle_editor(&mut self, msg: EditorMsg) -> Update {
-        if msg == EditorMsg::Output(OutputMsg::OpenMenu) {
-            let posters = POSTER_SIZES.map(|(width, height)| {
-                svg_file("", "", &self.shown.still_drawing(self.state(), Size::new(width, height)))
-            });
-            if let Some(editor) = self.choices.classroom.editor_mut() {
-                editor.posters = posters;
-            }
+        if msg == EditorMsg::Output(OutputMsg::OpenMenu)
+            && let Some(editor) = self.choices.classroom.editor_mut()
+            && let Ok(parsed) = &editor.parsed
+        {
+            editor.posters = opening_posters(&parsed.scenario, self.choices.lang);
         }
         self.choices.classroom.handle_editor(msg, self.choices.lang)
     }

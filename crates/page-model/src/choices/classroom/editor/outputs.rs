@@ -59,7 +59,7 @@ impl StoryEditor {
 
     pub(super) fn handle_output(&mut self, msg: OutputMsg, lang: Lang) -> Option<Effect> {
         match msg {
-            // The update layer draws the posters, because they show the picture.
+            // The update layer draws the posters, because it has to play the story's setup.
             OutputMsg::OpenMenu => None,
             OutputMsg::BeginCheck => {
                 self.check_state = CheckState::Running;
