@@ -478,9 +478,9 @@ impl App {
                     ctx.link().send_message(HandInAllMsg::RunsRead(journal));
                 }
                 Effect::SelectLine(line) => self.pending_line = Some(line),
-                Effect::PackLesson { run, title } => {
+                Effect::PackHtmlFile { run, title, content } => {
                     let on_packed = self.send.reform(|html| OutputMsg::Packed(html).into());
-                    editor::pack_lesson(&run, &title, move |html| on_packed.emit(html));
+                    editor::pack_html_file(&run, &title, content, move |html| on_packed.emit(html));
                 }
                 Effect::StartWorker(task, run_file) => self.start_worker(task, &run_file),
                 Effect::StopWorker(task) => effects::workers::stop(task),

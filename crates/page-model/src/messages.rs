@@ -36,7 +36,7 @@ use crate::choices::viewing::ViewMsg;
 use crate::runs::bookmarks::BookmarkMsg;
 use crate::runs::landmark::{ClusterEvent, OutageId};
 use crate::runs::playback::{StepUnit, TimeDirection};
-pub use effects::{Effect, Update};
+pub use effects::{Effect, HtmlContent, Update};
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {

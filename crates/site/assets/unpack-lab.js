@@ -2,7 +2,7 @@
 // page, and each becomes a `data:` address in the files that refer to it.
 "use strict";
 (async () => {
-  // The file of a lesson has no story, and opens its own run.
+  // A file that was saved in the browser has no static pages, and opens its own run.
   const { run } = document.documentElement.dataset;
   if (run && !/^#v\d+\./.test(location.hash)) history.replaceState(null, "", `#${run}`);
   if (!new URLSearchParams(location.search).has("incident") && !/^#v\d+\./.test(location.hash)) return;

@@ -1,4 +1,4 @@
-//! The story editor's browser calls: its text field, and packing a lesson into a single HTML file.
+//! The story editor's browser calls: its text field, and packing a single HTML file.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -6,17 +6,27 @@ use web_sys::HtmlTextAreaElement;
 
 use super::screen::query_selector;
 use super::{element_by_id, when_settled};
+use page_model::messages::HtmlContent;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Returns a promise of a lesson's HTML file. Defined by `lesson-file.js`.
-    #[wasm_bindgen(js_name = packLesson)]
-    fn pack_lesson_file(run: &str, title: &str) -> js_sys::Object;
+    /// Returns a promise of the HTML file. Defined by `html-file.js`.
+    #[wasm_bindgen(js_name = packHtmlFile)]
+    fn start_packing(run: &str, title: &str, mode: &str) -> js_sys::Object;
 }
 
-/// Makes the single HTML file of a lesson, and calls back with it, or with `None` if that failed.
-pub(crate) fn pack_lesson(run: &str, title: &str, callback: impl FnOnce(Option<String>) + 'static) {
-    when_settled(&pack_lesson_file(run, title), move |html| callback(html.as_string()));
+/// Makes a single HTML file, and calls back with it, or with `None` if that failed.
+pub(crate) fn pack_html_file(
+    run: &str,
+    title: &str,
+    content: HtmlContent,
+    callback: impl FnOnce(Option<String>) + 'static,
+) {
+    let mode = match content {
+        HtmlContent::Story => "embed",
+        HtmlContent::Lesson => "course",
+    };
+    when_settled(&start_packing(run, title, mode), move |html| callback(html.as_string()));
 }
 
 /// Selects a line of the editor's text, counted from 1, and scrolls to it.

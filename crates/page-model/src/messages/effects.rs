@@ -36,11 +36,12 @@ pub enum Effect {
     ReadRunsToHandIn,
     /// Select this line of the editor's text, once it is drawn.
     SelectLine(usize),
-    /// Make the single HTML file of a lesson.
-    PackLesson {
-        /// The lesson's link, from `v2.` on.
+    /// Make the single HTML file of a story or a lesson.
+    PackHtmlFile {
+        /// Its link, from `v2.` on.
         run: String,
         title: String,
+        content: HtmlContent,
     },
     /// Start workers for a task on this run file, in place of those that have the task now.
     StartWorker(WorkerTask, String),
@@ -108,6 +109,14 @@ pub enum Effect {
     /// Close the sheet, and restore the focus.
     CloseSheet,
     CloseDropdowns,
+}
+
+/// The form in which a single HTML file shows its scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum HtmlContent {
+    /// The steps one by one, without any task.
+    Story,
+    Lesson,
 }
 
 /// The result of handling a message.

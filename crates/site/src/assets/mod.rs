@@ -71,7 +71,7 @@ const STATIC_ASSETS: &[(&str, &str)] = &[
     ("embed-dialog.js", include_str!("../../assets/embed-dialog.js")),
     ("forward.js", include_str!("../../assets/forward.js")),
     ("framed.js", FRAMED_JS),
-    ("lesson-file.js", include_str!("../../assets/lesson-file.js")),
+    ("html-file.js", include_str!("../../assets/html-file.js")),
     (
         "live-page.css",
         concat!(

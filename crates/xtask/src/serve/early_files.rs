@@ -80,7 +80,7 @@ fn head(name: &str, variant: &PageVariant) -> String {
     head += &script("poster.js", &story);
     head += &script("late-pictures.js", "type=\"module\"");
     if variant.mode == AppMode::Course {
-        head += &script("lesson-file.js", "type=\"module\"");
+        head += &script("html-file.js", "type=\"module\"");
     }
     head
 }

@@ -48,7 +48,7 @@ impl LivePage<'_> {
                     <script type="module" src={place.asset("embed-dialog.js")}></script>
                 }
                 if mode == AppMode::Course {
-                    <script type="module" src={place.asset("lesson-file.js")}></script>
+                    <script type="module" src={place.asset("html-file.js")}></script>
                 }
             </>
         };

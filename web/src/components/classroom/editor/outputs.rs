@@ -9,7 +9,7 @@ use crate::components::{send_from_dropdown, send_if_some, send_on_event, with_in
 use crate::effects;
 use page_model::Model;
 use page_model::choices::classroom::editor::{OutputMsg, StoryEditor};
-use page_model::messages::Msg;
+use page_model::messages::{HtmlContent, Msg};
 
 /// The ways to share the story. One with a mistake can only be saved as a file.
 pub(super) fn story_outputs(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
@@ -55,6 +55,7 @@ fn share_menu(
         effects::is_details_open(&event).then(|| OutputMsg::OpenMenu.into())
     });
     let copy = |address: &str| Msg::from(OutputMsg::Copy(address.to_owned()));
+    let save_html = OutputMsg::SaveHtml(HtmlContent::Story);
     html! {
         <details class="dropdown share-story" {ontoggle}>
             <summary data-testid="share-story">{ lang.text("share") }</summary>
@@ -65,6 +66,11 @@ fn share_menu(
                         { lang.text("share-copy-link") }
                     </button>
                     { embed_button(editor, lang) }
+                    <button type="button" data-testid="save-story-html"
+                        aria-disabled={editor.is_packing.then_some("true")}
+                        onclick={send_from_dropdown(send, save_html.into())}>
+                        { lang.text("editor-save-html") }
+                    </button>
                 }
                 if editor.parsed.is_ok() {
                     <button type="button" data-testid="save-pictures"

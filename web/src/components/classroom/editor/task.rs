@@ -15,7 +15,7 @@ use crate::components::send_on_event;
 use page_model::Model;
 use page_model::choices::classroom::ClassroomMsg;
 use page_model::choices::classroom::editor::{Edit, OutputMsg, StoryEditor};
-use page_model::messages::Msg;
+use page_model::messages::{HtmlContent, Msg};
 
 pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
@@ -115,6 +115,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
     let has_goal = !exercise.goals.is_empty();
     let address = |link: &str| format!("{}#{link}", model.choices.share.page);
     let title = &parsed.scenario.title;
+    let save_html = OutputMsg::SaveHtml(HtmlContent::Lesson);
     html! {
         <section>
             <h3>{ lang.text("lesson-own") }</h3>
@@ -132,7 +133,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                     </button>
                     <button type="button" class="screen-link" data-testid="save-html"
                         aria-disabled={editor.is_packing.then_some("true")}
-                        onclick={send_on_event(send, OutputMsg::SaveHtml.into())}>
+                        onclick={send_on_event(send, save_html.into())}>
                         { lang.text("editor-save-html") }
                     </button>
                     // The site's embed dialog reads these attributes.

@@ -1,5 +1,4 @@
-//! The editor's outputs: the check of a lesson, the file, the pictures, and a lesson's single HTML
-//! file.
+//! The editor's outputs: the check of a lesson, the file, the pictures, and the single HTML file.
 
 use figure::Story;
 use figure::story::slides::slides;
@@ -8,7 +7,7 @@ use view::Lang;
 
 use super::{CheckState, StoryEditor};
 use crate::choices::classroom::own_lessons::file_name;
-use crate::messages::Effect;
+use crate::messages::{Effect, HtmlContent};
 use crate::runs::texts::text_for_key;
 
 /// The delay before "Check" blocks the page, so that the page can first say that it is running.
@@ -29,7 +28,7 @@ pub enum OutputMsg {
     SavePictures,
     /// The browser could not draw one of the pictures.
     PicturesFailed,
-    SaveHtml,
+    SaveHtml(HtmlContent),
     /// The single HTML file, or `None` if the app's files could not be fetched.
     Packed(Option<String>),
 }
@@ -87,7 +86,7 @@ impl StoryEditor {
                 self.error = Some(text_for_key("editor-pictures-failed"));
                 None
             }
-            OutputMsg::SaveHtml => self.start_packing(lang),
+            OutputMsg::SaveHtml(content) => self.start_packing(content, lang),
             OutputMsg::Packed(html) => self.finish_packing(html),
         }
     }
@@ -101,9 +100,9 @@ impl StoryEditor {
         Some(Effect::DownloadPngArchive { name: self.file_name(".zip"), pictures })
     }
 
-    /// Returns the effect that packs the lesson and the app into a single HTML file. `None` if the
-    /// lesson has no link, or is being packed already.
-    fn start_packing(&mut self, lang: Lang) -> Option<Effect> {
+    /// Returns the effect that packs the draft and the app into a single HTML file. `None` if the
+    /// draft has no link, or is being packed already.
+    fn start_packing(&mut self, content: HtmlContent, lang: Lang) -> Option<Effect> {
         if self.is_packing {
             return None;
         }
@@ -111,7 +110,7 @@ impl StoryEditor {
         let link = parsed.link.clone().ok()?;
         let title = parsed.scenario.title.get(lang).into();
         self.is_packing = true;
-        Some(Effect::PackLesson { run: link, title })
+        Some(Effect::PackHtmlFile { run: link, title, content })
     }
 
     /// Returns the effect that downloads the packed `html`. Without it, shows that packing failed.

@@ -1,8 +1,10 @@
-// Packs the app and a lesson into one HTML file that fetches nothing. `unpack-lab.js` opens it.
+// Packs the app and a story or a lesson into one HTML file that fetches nothing. `unpack-lab.js` opens it.
 import { download } from "./download.js";
 
 const root = new URL("..", import.meta.url);
 const REFERENCE = /"(?:\.|\.\.\/assets)\/([\w-]+\.[0-9a-f]{12}\.\w+)"/g;
+const SLOT = /<!--(\w+)-->.*?<!--\/\1-->/gs;
+const FRAMED_SCRIPT = /<script src="[^"]*\/framed\.[^"]*"><\/script>/;
 const POLICY =
   "default-src 'none'; script-src data: 'wasm-unsafe-eval'; style-src data:; img-src data: blob:; " +
   "connect-src data:; worker-src data:; base-uri 'none'; form-action 'none'";
@@ -36,15 +38,16 @@ const packReferences = async (text, files) => {
 };
 
 /**
- * @param {string} run The lesson as a link, from `v2.` on.
+ * @param {string} run The story or the lesson as a link, from `v2.` on.
  * @param {string} title
+ * @param {"embed" | "course"} mode The app's layout. A story has that of an embed, without the site's header.
  * @returns {Promise<string>} The HTML file.
  */
-const packLesson = async (run, title) => {
+export const packHtmlFile = async (run, title, mode) => {
   const lab = await (await download(new URL("lab/index.html", root))).text();
   if (!lab.includes('data-mode="lab"')) throw new Error("lab/index.html: wrong content");
-  // The slots hold the poster and the dialogs, which need the site.
-  const app = lab.replace(/<!--(\w+)-->.*?<!--\/\1-->/gs, "").replace('data-mode="lab"', 'data-mode="course"');
+  // The slots hold the poster and the dialogs, which need the site. Only the script for frames stays.
+  const app = lab.replace(SLOT, (slot) => slot.match(FRAMED_SCRIPT)?.[0] ?? "").replace('data-mode="lab"', `data-mode="${mode}"`);
   /** @type {Map<string, string>} */
   const files = new Map();
   await packReferences(app, files);
@@ -64,4 +67,4 @@ const packLesson = async (run, title) => {
 };
 
 // The app calls it.
-Object.assign(window, { packLesson });
+Object.assign(window, { packHtmlFile });
