@@ -1,9 +1,14 @@
 // The dialog that previews an embedded story or run and writes its code. Any button with
 // `data-embed` opens it, and describes in its other data attributes what is embedded.
+import { packHtmlFile } from "./html-file.js";
 import { packPicture } from "./packed-picture.js";
 
 const root = new URL("..", import.meta.url).href;
 const WIDE_COLUMN_PX = 640;
+/** The host names by which a computer calls itself. */
+const LOOPBACK_HOST = /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
+/** A download may begin a moment after the click, so its address is released later. */
+const REVOKE_AFTER_MS = 10_000;
 
 /**
  * Paths are relative to the site's root.
@@ -96,6 +101,39 @@ const copy = async (code) => {
   status.value = status.dataset[isCopied ? "copied" : "failed"] ?? "";
 };
 
+/**
+ * Downloads the embedded run as one HTML file.
+ * @param {DOMStringMap} subject
+ * @param {HTMLOutputElement} status
+ */
+const saveFile = async (subject, status) => {
+  const { run = "", fileName = "regionscope.html", [document.documentElement.lang.slice(0, 2)]: title = "" } = subject;
+  status.value = "";
+  try {
+    const html = await packHtmlFile(run, title, "lesson" in subject ? "course" : "embed");
+    const href = URL.createObjectURL(new Blob([html], { type: "text/html" }));
+    Object.assign(document.createElement("a"), { href, download: fileName }).click();
+    setTimeout(() => URL.revokeObjectURL(href), REVOKE_AFTER_MS);
+  } catch {
+    status.value = status.dataset.failed ?? "";
+  }
+};
+
+/**
+ * Says so if readers could not reach the address in the code, and offers a file instead.
+ * @param {HTMLDialogElement} dialog
+ * @param {DOMStringMap} subject
+ */
+const warnOfLocalAddress = (dialog, subject) => {
+  const note = /** @type {HTMLElement} */ (dialog.querySelector(".embed-local"));
+  const { protocol, hostname } = new URL(dialog.dataset.address ?? root, root);
+  note.hidden = protocol !== "file:" && !LOOPBACK_HOST.test(hostname);
+
+  const [status] = note.getElementsByTagName("output");
+  note.querySelector("button")?.addEventListener("click", () => saveFile(subject, status));
+  note.querySelector(`[data-offer=${subject.run === undefined ? "file" : "command"}]`)?.remove();
+};
+
 /** @type {(form: HTMLFormElement, name: string, value: string) => void} */
 const preselect = (form, name, value) => {
   const list = form.elements.namedItem(name);
@@ -110,6 +148,7 @@ const open = (subject) => {
   const [, form] = dialog.getElementsByTagName("form");
   if (subject.embed !== "playground") form.querySelector("label:has([name=start])")?.remove();
   if ("lesson" in subject) form.querySelectorAll("label:has([name=poster]), fieldset").forEach((part) => part.remove());
+  warnOfLocalAddress(dialog, subject);
   let updates = Promise.resolve();
   const update = () => (updates = updates.then(async () => show(dialog, await describe(subject, form))));
   form.onchange = update;

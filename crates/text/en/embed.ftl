@@ -37,6 +37,9 @@ parameter-poster = the complete code from the embed dialog
 
 embedding-title = Embed in your documentation
 embedding-open = Embed…
+embedding-local = The code below works only on this computer, because RegionScope runs at a local address.
+embedding-publish = For other readers, publish the site on a web host, or give them one HTML file.
+embedding-file-command = To write that file, run `regionscope figure` with `--single-file`.
 embedding-step = Step
 embedding-start = Starts with
 embedding-start-moment = This moment

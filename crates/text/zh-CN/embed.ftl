@@ -37,6 +37,9 @@ parameter-poster = 嵌入对话框生成的完整代码
 
 embedding-title = 嵌入你的文档
 embedding-open = 嵌入…
+embedding-local = RegionScope 运行在本机地址上，因此下面的代码只能在这台电脑上使用。
+embedding-publish = 要让其他读者看到，请把站点发布到 Web 服务器，或发给他们一个 HTML 文件。
+embedding-file-command = 运行 `regionscope figure` 并加上 `--single-file`，即可生成该文件。
 embedding-step = 步骤
 embedding-start = 起点
 embedding-start-moment = 当前时刻

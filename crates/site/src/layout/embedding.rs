@@ -2,6 +2,7 @@
 //! `embed-dialog.js` opens it and fills in the code.
 
 use figure::page_parts::header::other_language;
+use figure::page_parts::terms;
 use figure::{FrameHeights, Story};
 use text::Lang;
 use view::guide::ActionKind;
@@ -107,6 +108,7 @@ fn dialog(choices: Html, heights: FrameHeights, lang: Lang, address: Option<&str
                 <form method="dialog">
                     <h2>{ lang.text("embedding-title") }</h2>
                     <button>{ lang.text("close") }</button>
+                    { local_address_note(lang) }
                 </form>
                 <form class="embed-choices">
                     { choices }
@@ -125,6 +127,21 @@ fn dialog(choices: Html, heights: FrameHeights, lang: Lang, address: Option<&str
                 </div>
             </dialog>
         </template>
+    }
+}
+
+/// The warning for a site that runs on the author's computer. The script shows it with one of its
+/// two offers: it can pack a link, but not a story's static page.
+fn local_address_note(lang: Lang) -> Html {
+    html! {
+        <div class="embed-local" role="note" hidden=true>
+            <p><b>{ lang.text("embedding-local") }</b>{ " " }{ lang.text("embedding-publish") }</p>
+            <p data-offer="command">{ terms::with_code(lang.text("embedding-file-command")) }</p>
+            <p data-offer="file">
+                <button type="button">{ lang.text("editor-save-html") }</button>
+                <output data-failed={lang.text("download-failed")}></output>
+            </p>
+        </div>
     }
 }
 

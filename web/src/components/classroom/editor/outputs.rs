@@ -98,6 +98,7 @@ fn embed_button(editor: &StoryEditor, lang: Lang) -> Html {
     html! {
         <button type="button" aria-haspopup="dialog" data-testid="embed-story" data-embed=""
             data-steps="" data-run={parsed.link.clone().ok()} data-wide={wide} data-narrow={narrow}
+            data-file-name={editor.file_name(".html")}
             data-en={parsed.scenario.title.get(Lang::En).to_owned()}
             data-zh={parsed.scenario.title.get(Lang::Zh).to_owned()}>
             { lang.text("embedding-open") }

@@ -140,6 +140,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                     <button type="button" class="screen-link" aria-haspopup="dialog" data-embed=""
                         data-lesson="" data-run={link.clone()} data-testid="embed-lesson"
                         onclick={send_on_event(send, ClassroomMsg::KeepHandedOut.into())}
+                        data-file-name={editor.file_name(".html")}
                         data-en={title.get(Lang::En).to_owned()}
                         data-zh={title.get(Lang::Zh).to_owned()}>
                         { lang.text("editor-embed") }
