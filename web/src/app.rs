@@ -571,7 +571,8 @@ fn listen_to_keys(ctx: &Context<App>, shortcuts: Shortcuts) -> Option<EventListe
     let link = ctx.link().clone();
     effects::on_key(move |stroke| {
         let Some(settings) = shortcuts.get() else { return false };
-        let story_msg = if settings.is_told_story { story_key_msg(&stroke, settings.mode) } else { None };
+        let story_msg =
+            if settings.is_told_story { story_key_msg(&stroke, settings.mode) } else { None };
         let msg =
             story_msg.or_else(|| key_msg(&stroke, settings.mode, settings.has_character_keys));
         let Some(msg) = msg else { return false };

@@ -39,7 +39,9 @@ pub fn zip_archive(
             header.last_modified(UtcDateTime::from_unix(FILE_DATE)).start()?;
         match compression {
             ZipCompression::Store => entry.write_all(&content)?,
-            ZipCompression::Deflate => entry.write_all(&compress_to_vec(&content, DEFLATE_LEVEL))?,
+            ZipCompression::Deflate => {
+                entry.write_all(&compress_to_vec(&content, DEFLATE_LEVEL))?
+            }
         }
 
         // The archive records the size and the checksum of the uncompressed content.

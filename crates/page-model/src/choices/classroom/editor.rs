@@ -381,7 +381,9 @@ impl Classroom {
         let EditorMsg::Open(source) = msg else {
             let is_given_out = matches!(
                 msg,
-                EditorMsg::Output(OutputMsg::Copy(_) | OutputMsg::SaveFile | OutputMsg::SaveHtml(_))
+                EditorMsg::Output(
+                    OutputMsg::Copy(_) | OutputMsg::SaveFile | OutputMsg::SaveHtml(_)
+                )
             );
             let mut effects = editor.update(msg, lang);
             if is_given_out {
