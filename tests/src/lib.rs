@@ -30,3 +30,4 @@ pub mod terminal;
 pub mod tikv;
 pub mod topologies;
 pub mod webdriver;
+pub mod wordy_story;

@@ -43,6 +43,7 @@ mod talk;
 mod tour;
 mod typing;
 mod verdicts;
+mod whole_words;
 mod why;
 mod your_release;
 

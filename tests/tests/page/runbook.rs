@@ -61,7 +61,7 @@ fn expected_steps() -> Vec<Vec<&'static str>> {
 }
 
 /// The text of HTML or SVG, without the white space that a line break would change.
-fn plain_text(markup: &str) -> String {
+pub(super) fn plain_text(markup: &str) -> String {
     let texts = markup.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
     let mut text: String = texts.flat_map(str::split_whitespace).collect();
     for (entity, character) in [("&gt;", ">"), ("&lt;", "<"), ("&quot;", "\""), ("&amp;", "&")] {

@@ -1,6 +1,6 @@
 //! Writes a drawing as a self-contained SVG file, for Markdown, slides and animations.
 
-use view::export::sanitize_name;
+use view::export::sanitize_text;
 use view::judgement::Verdict;
 use view::picture::{PanelInput, PictureFocus, RaftDetail, Size, compose};
 use view::scene::Scene;
@@ -9,8 +9,8 @@ use view::{ClusterView, Lang};
 use yew::virtual_dom::VTag;
 use yew::{Html, html};
 
-use super::canvas::pen::wrap;
 use super::canvas::svg::{element, px};
+use super::file_heading::FileHeading;
 use crate::drawing::{Drawing, PICTURE_CSS, TOKENS_CSS};
 
 /// One row of text below a drawing.
@@ -70,8 +70,8 @@ pub(crate) fn svg_file_with_rows(
     let has_heading = !headline.is_empty() || !sentence.is_empty();
     let margin = if has_heading { 1.4 * drawing.em } else { 0.3 * drawing.em };
     let corner = (margin, 0.6 * margin);
-    let (mut lines, heading_bottom) =
-        heading_lines(headline, sentence, drawing.em, drawing.width, corner);
+    let FileHeading { mut lines, bottom: heading_bottom } =
+        FileHeading::new(headline, sentence, drawing.em, drawing.width, corner);
 
     let drawing_top = heading_bottom + 0.4 * margin;
     let transform = format!("translate({} {})", px(margin), px(drawing_top));
@@ -111,7 +111,8 @@ pub(crate) fn slide_scene_size(row_count: usize) -> Size {
 }
 
 /// An SVG file of a light 16:9 slide: a heading and the drawing. The drawing's top is the same on
-/// every slide, so that slides can serve as frames of an animation.
+/// every slide, so that slides can serve as frames of an animation. Only a very long heading takes
+/// room from the drawing.
 pub fn slide_file(headline: &str, sentence: &str, drawing: &Drawing) -> String {
     slide_file_with_rows(headline, sentence, &[], 0, drawing)
 }
@@ -127,18 +128,29 @@ pub(crate) fn slide_file_with_rows(
     drawing: &Drawing,
 ) -> String {
     const LEFT_MARGIN: f64 = 40.0;
+    const TOP_MARGIN: f64 = 20.0;
     const BOTTOM_MARGIN: f64 = 24.0;
+    const GAP_ABOVE_SCENE: f64 = 6.0;
 
     let (slide_width, slide_height) = SLIDE_SIZE;
     let width = f64::from(slide_width);
     let height = f64::from(slide_height);
     let scene_width = f64::from(SLIDE_SCENE_SIZE.width);
-    let scene_height = f64::from(slide_scene_size(reserved_rows).height);
     // The rows take their room from the scene's bottom, so its top is the same on every slide.
-    let scene_top = height - BOTTOM_MARGIN - f64::from(SLIDE_SCENE_SIZE.height);
+    let usual_top = height - BOTTOM_MARGIN - f64::from(SLIDE_SCENE_SIZE.height);
+    let scene_bottom = usual_top + f64::from(slide_scene_size(reserved_rows).height);
 
-    let mut lines = slide_heading_lines(headline, sentence, LEFT_MARGIN, scene_top);
-    lines.extend(row_lines(rows, LEFT_MARGIN, scene_top + scene_height));
+    let FileHeading { mut lines, bottom: heading_bottom } = FileHeading::for_slide(
+        headline,
+        sentence,
+        scene_width,
+        (LEFT_MARGIN, TOP_MARGIN),
+        usual_top - GAP_ABOVE_SCENE,
+        usual_top.midpoint(scene_bottom),
+    );
+    lines.extend(row_lines(rows, LEFT_MARGIN, scene_bottom));
+    let scene_top = usual_top.max(heading_bottom + GAP_ABOVE_SCENE);
+    let scene_height = scene_bottom - scene_top;
 
     // A scene with many stores is too large, and has to be scaled down.
     let scale = (scene_width / drawing.width).min(scene_height / drawing.height).min(1.0);
@@ -146,24 +158,6 @@ pub(crate) fn slide_file_with_rows(
     let transform = format!("translate({left} {}) scale({})", px(scene_top), format_scale(scale));
     let [light, _] = theme_styles();
     svg_document(headline, (width, height), light, lines, drawing, transform)
-}
-
-/// The lines of a slide's heading, in the largest font in which it ends above `scene_top`.
-fn slide_heading_lines(headline: &str, sentence: &str, left: f64, scene_top: f64) -> Vec<Html> {
-    const TOP_MARGIN: f64 = 20.0;
-    const GAP_ABOVE_SCENE: f64 = 6.0;
-    const FONT_SIZES: [f64; 5] = [24.0, 22.0, 20.0, 17.0, 14.0];
-
-    let max_width = f64::from(SLIDE_SCENE_SIZE.width);
-    let mut lines = Vec::new();
-    for em in FONT_SIZES {
-        let bottom;
-        (lines, bottom) = heading_lines(headline, sentence, em, max_width, (left, TOP_MARGIN));
-        if bottom <= scene_top - GAP_ABOVE_SCENE {
-            break;
-        }
-    }
-    lines
 }
 
 /// Formats a scale from 0 to 1 as 0.000 to 0.999, so that every scale is "0." and three digits. The
@@ -194,43 +188,10 @@ fn row_lines(rows: &[TextRow], left: f64, scene_bottom: f64) -> Vec<Html> {
         }
         // Spaces align the columns of an answer.
         line.add_attribute("xml:space", "preserve");
-        line.add_child(Html::from(sanitize_name(&row.text)));
+        line.add_child(Html::from(sanitize_text(&row.text)));
         lines.push(line.into());
     }
     lines
-}
-
-/// Wraps a headline and a sentence into `<text>` lines, starting at the given top left corner.
-/// Returns the lines and the y of their lower edge.
-fn heading_lines(
-    headline: &str,
-    sentence: &str,
-    em: f64,
-    max_width: f64,
-    (left, mut top): (f64, f64),
-) -> (Vec<Html>, f64) {
-    /// The share of the width that a line may fill, since text widths are only estimated.
-    const USABLE_WIDTH: f64 = 0.97;
-    /// The height of a line, and the part of it below the baseline, relative to the font size.
-    const LINE_HEIGHT: f64 = 1.35;
-    const DESCENT: f64 = 0.3;
-
-    // The headline is large and bold, and the sentence smaller and gray.
-    let paragraphs = [(headline, 1.6 * em, true), (sentence, 1.05 * em, false)];
-    let mut lines = Vec::new();
-    for (text, size, is_headline) in paragraphs {
-        let (class, weight) = if is_headline { ("f-ink", Some("700")) } else { ("f-soft", None) };
-        // Backticks mark code in a page, but would be shown literally in SVG.
-        let plain_text = sanitize_name(&text.replace('`', ""));
-        for line in wrap(&plain_text, USABLE_WIDTH * max_width / size, is_headline) {
-            top += LINE_HEIGHT * size;
-            lines.push(html! {
-                <text class={class} x={px(left)} y={px(top - DESCENT * size)} font-size={px(size)}
-                    font-weight={weight}>{ line }</text>
-            });
-        }
-    }
-    (lines, top)
 }
 
 /// Assembles the SVG file from its text `lines` and the drawing, which `transform` positions.
@@ -242,7 +203,7 @@ fn svg_document(
     drawing: &Drawing,
     transform: String,
 ) -> String {
-    let headline = sanitize_name(headline);
+    let headline = sanitize_text(headline);
     let [width, height] = [width, height].map(px);
     let file = html! {
         <svg xmlns="http://www.w3.org/2000/svg" class="picture" role="img" width={width.clone()}

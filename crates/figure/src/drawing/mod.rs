@@ -28,6 +28,7 @@ mod sequence_notes;
 mod sequence;
 mod motion;
 mod summary;
+mod file_heading;
 mod file;
 
 use std::rc::Rc;
@@ -42,7 +43,7 @@ pub(crate) use annotations::large_value::value_and_label;
 use annotations::{margins, verdict};
 pub use canvas::item::{Area, Color, Control, ControlRole, DrawingItem, Shape, TextShape, Weight};
 use canvas::pen::Pen;
-pub(crate) use canvas::pen::wrap;
+pub(crate) use canvas::pen::{width_in_ems, wrap};
 pub use canvas::svg::{SceneView, element, opacity_text, px};
 use cards::{caches, stores};
 use close_view::{application, region_detail};

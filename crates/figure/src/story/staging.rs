@@ -12,6 +12,11 @@ use view::ClusterView;
 use view::picture::{Heading, look_alike};
 use view::scene::{Layer, Scene, ZoomLevel};
 
+use crate::drawing::width_in_ems;
+
+/// The widest outcome that fits the two lines of a panel's heading.
+const MAX_HEADING_OUTCOME_EMS: f64 = 24.0;
+
 /// Which of the compared clusters get a panel in the picture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ShownPanels {
@@ -179,7 +184,8 @@ pub fn panel_heading(
         !is_found_in_newer && (!scenario.expectations.is_empty() || is_playground_or_tour);
     let stated_outcome = spec.and_then(|spec| spec.outcome.as_ref());
     let role = match (stated_outcome, scenario.releases.pair()) {
-        (Some((_, outcome)), _) => outcome.get(lang),
+        (Some((_, outcome)), _) if fits_heading(outcome.get(lang)) => outcome.get(lang),
+        (Some(_), _) => "",
         _ if cluster_release == Some(Release::Proposed) => lang.text("figure-unreleased"),
         (None, Some([faulty, _])) if has_bug && cluster_release == Some(faulty) => {
             lang.text("cluster-with-bug")
@@ -199,23 +205,43 @@ pub fn panel_heading(
     Heading { release: name, role: role.to_owned(), is_broken }
 }
 
+fn fits_heading(outcome: &str) -> bool {
+    let is_bold = true;
+    width_in_ems(outcome, is_bold) <= MAX_HEADING_OUTCOME_EMS
+}
+
 /// The narrator's sentence for a step, from the scene specs of its panels. If their sentences
-/// differ, each is prefixed with its release.
+/// differ, each is prefixed with its release. The outcomes that have no room in the picture follow.
 pub fn step_sentence<'a>(specs: impl Iterator<Item = &'a SceneSpec>, lang: Lang) -> String {
-    let mut narrated: Vec<&SceneSpec> =
-        specs.filter(|spec| !spec.sentence.get(lang).is_empty()).collect();
+    let mut specs: Vec<&SceneSpec> = specs.collect();
+    specs.dedup();
+
+    let mut narrated = specs.clone();
+    narrated.retain(|spec| !spec.sentence.get(lang).is_empty());
     narrated.dedup_by_key(|spec| &spec.sentence);
+    let mut parts = Vec::new();
     if let [only] = narrated[..] {
-        return only.sentence.get(lang).to_owned();
+        parts.push(only.sentence.get(lang).to_owned());
+    } else {
+        parts.extend(narrated.iter().map(|spec| said_of(spec, spec.sentence.get(lang), lang)));
     }
 
-    let with_release_prefix = |spec: &&SceneSpec| {
-        let sentence = spec.sentence.get(lang);
-        let Some(spec_release) = spec.release else { return sentence.to_owned() };
-        let name = release_label(spec_release, lang);
-        text!(lang, "figure-said-of", release = name.trim_start_matches("TiKV "), sentence)
-    };
-    narrated.iter().map(with_release_prefix).collect::<Vec<_>>().join(" ")
+    for spec in specs {
+        // The heading of a picture of messages has room for an outcome only on a wide screen.
+        if let Some((_, outcome)) = &spec.outcome
+            && (spec.shows_sequence || !fits_heading(outcome.get(lang)))
+        {
+            parts.push(said_of(spec, outcome.get(lang), lang));
+        }
+    }
+    parts.join(" ")
+}
+
+/// A `sentence` of a scene spec, after the name of its release if it has one.
+fn said_of(spec: &SceneSpec, sentence: &str, lang: Lang) -> String {
+    let Some(spec_release) = spec.release else { return sentence.to_owned() };
+    let name = release_label(spec_release, lang);
+    text!(lang, "figure-said-of", release = name.trim_start_matches("TiKV "), sentence)
 }
 
 /// The name of a release on the screen: `TiKV 8.5.2`, or a description if it has no version number.

@@ -7,7 +7,7 @@ use crate::state::cluster_view::{
     Cell, ClusterView, PeerOnDisk, ProcessState, RegionRow, StoreView, TableView,
 };
 
-use super::sanitize_name;
+use super::{sanitize_name, sanitize_text};
 
 /// The variables of every state.
 const VARS: [&str; 7] =
@@ -18,7 +18,7 @@ pub fn itf<'a>(source: &str, views: impl Iterator<Item = &'a ClusterView>) -> St
     let meta = json!({
         "format": "ITF",
         "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
-        "source": sanitize_name(source),
+        "source": sanitize_text(source),
         "description": "Recorded by RegionScope",
     });
     let vars = json!(VARS);

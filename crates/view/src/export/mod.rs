@@ -18,16 +18,17 @@ use commands::words::is_invisible;
 /// The most characters of a name that are exported.
 const MAX_NAME_CHARS: usize = 120;
 
-/// Makes a name safe to export: puts it on one line, removes invisible characters, and truncates it
-/// with `…` if it is too long.
-pub fn sanitize_name(name: &str) -> String {
-    let mut sanitized: String = name
-        .chars()
+/// Makes a text safe to export: puts it on one line, and removes invisible characters.
+pub fn sanitize_text(text: &str) -> String {
+    text.chars()
         .map(|c| if c == '\n' || c == '\t' { ' ' } else { c })
         .filter(|c| !is_invisible(*c))
-        // One character more than the limit shows whether the name is too long.
-        .take(MAX_NAME_CHARS + 1)
-        .collect();
+        .collect()
+}
+
+/// Like [`sanitize_text`], but truncates the name with `…` if it is too long.
+pub fn sanitize_name(name: &str) -> String {
+    let mut sanitized = sanitize_text(name);
     if let Some((end, _)) = sanitized.char_indices().nth(MAX_NAME_CHARS) {
         sanitized.truncate(end);
         sanitized.push('…');
@@ -35,9 +36,9 @@ pub fn sanitize_name(name: &str) -> String {
     sanitized
 }
 
-/// Sanitizes a sentence word by word, so that the length limit of names does not truncate it.
+/// Like [`sanitize_text`], with a single space between two words.
 fn sanitize_sentence(text: &str) -> String {
-    text.split_whitespace().map(sanitize_name).collect::<Vec<_>>().join(" ")
+    text.split_whitespace().map(sanitize_text).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]

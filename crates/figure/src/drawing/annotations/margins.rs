@@ -82,8 +82,7 @@ fn draw_header(pen: &mut Pen<'_>, tint: Grade) {
     };
     let font = Font::small(grade.into()).bold().align_left();
     let max_width = content.width - value_width - 0.5 * em;
-    let lines = pen.wrapped(&heading.role, font, max_width, 2);
-    let lines = lines.unwrap_or_else(|| vec![pen.ellipsized(&heading.role, font, max_width)]);
+    let (lines, font) = pen.wrapped_whole(&heading.role, font, max_width, 2);
     // In a short header, two lines start a little higher than one. Both lengths are in ems.
     let first_offset = if is_tall { 2.25 } else { 1.95 - 0.25 * (lines.len() as f64 - 1.0) };
     let line_height = if is_tall { 1.15 } else { 0.98 };

@@ -450,6 +450,25 @@ impl<'a> Pen<'a> {
         fits.then_some(lines)
     }
 
+    /// Wraps all of `text` into `max_lines`, and returns the lines with their font. That is smaller
+    /// than `font` if they would otherwise be wider than `max_width`.
+    pub(crate) fn wrapped_whole(
+        &self,
+        text: &str,
+        mut font: Font,
+        max_width: f64,
+        max_lines: usize,
+    ) -> (Vec<String>, Font) {
+        // A font of any size needs some room.
+        let max_width = max_width.max(self.em);
+        loop {
+            if let Some(lines) = self.wrapped(text, font, max_width, max_lines) {
+                return (lines, font);
+            }
+            font = font.sized(0.95 * font.ems);
+        }
+    }
+
     /// Whether this panel has a control for `target` already.
     pub(crate) fn has_control(&self, target: &ClickTarget) -> bool {
         let mut controls = self.drawing.controls.iter();
