@@ -28,7 +28,7 @@ fn a_story_is_acted_out_and_read_with_the_paging_keys_in_an_embed() -> Result<()
     browser.test_id("save-pictures")?.click()?;
     let archive = browser.execute("return saved", &[])?;
     let archive = archive.as_str().context("no archive")?;
-    ensure!(archive.starts_with("PK") && archive.contains("-01.png") && archive.contains("IHDR"));
+    ensure!(archive.starts_with("PK") && archive.contains("-2.png") && archive.contains("IHDR"));
 
     let address = browser.test_id("play-story")?.property("href")?;
     let (_, link) = address.as_str().and_then(|text| text.split_once('#')).context("no link")?;

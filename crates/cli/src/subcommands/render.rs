@@ -197,7 +197,8 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
 fn write_all_slides(story: &Story, folder: &Path, force: bool, lang: Lang) -> Result<()> {
     let painter = Painter::new(lang)?;
     fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let slide_path = |number: usize| folder.join(format!("{}-{number}.png", story.id));
+    let slide_path =
+        |number: usize| folder.join(story.id.clone() + &slides::file_ending(number, 1));
     let steps: Vec<Vec<String>> =
         story.steps.iter().map(|step| slides::slides(story, step, lang)).collect();
 
@@ -258,11 +259,11 @@ fn write_step(
     remove_stale_parts(first, slides.len())
 }
 
-/// The path of a step's further slide, such as `NAME_part2.png`, which sorts after `NAME.png`.
+/// The path of a step's further slide, such as `NAME_part2.png`.
 fn part_path(first: &Path, part: usize) -> PathBuf {
     let stem = if has_extension(first, "png") { first.file_stem() } else { first.file_name() };
     let mut name = stem.unwrap_or_default().to_owned();
-    name.push(format!("_part{part}.png"));
+    name.push(slides::part_ending(part));
     first.with_file_name(name)
 }
 

@@ -48,6 +48,17 @@ pub fn slides(story: &Story, step: &PlayedStep, lang: Lang) -> Vec<String> {
     (0..slides.parts.len()).map(|part| slides.file(part, &slides.drawing)).collect()
 }
 
+/// The end of a slide's file name, such as `-3.png`. `step_number` is the step's number in
+/// addresses. `part` counts the step's slides from 1.
+pub fn file_ending(step_number: usize, part: usize) -> String {
+    format!("-{step_number}{}", part_ending(part))
+}
+
+/// The end of the file name of a step's slide: `.png`, and then `_part2.png`, which sorts after it.
+pub fn part_ending(part: usize) -> String {
+    if part == 1 { ".png".to_owned() } else { format!("_part{part}.png") }
+}
+
 /// The content of a step's slides.
 struct StepSlides<'a> {
     title: &'a str,

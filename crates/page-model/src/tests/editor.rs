@@ -313,7 +313,8 @@ fn the_pictures_are_a_slide_for_each_step() {
 
     let [Effect::DownloadPngArchive { pictures, .. }] = &effects[..] else { panic!("{effects:?}") };
     assert_eq!(pictures.len(), 3);
-    assert!(pictures[2].0.ends_with("-03.png") && pictures[2].1.contains("The end"));
+    // As in `render` and in addresses, the setup step counts too.
+    assert!(pictures[2].0.ends_with("-4.png") && pictures[2].1.contains("The end"));
 }
 
 #[test]

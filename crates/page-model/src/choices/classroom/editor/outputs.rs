@@ -1,7 +1,7 @@
 //! The editor's outputs: the check of a lesson, the file, the pictures, and the single HTML file.
 
 use figure::Story;
-use figure::story::slides::slides;
+use figure::story::slides::{file_ending, slides};
 use sim::sorted::StableSort;
 use view::Lang;
 
@@ -94,9 +94,12 @@ impl StoryEditor {
     /// Returns the effect that downloads the slides that `regionscope render` draws of the story.
     fn download_slides(&self) -> Option<Effect> {
         let story = Story::from_scenario(&self.parsed.as_ref().ok()?.scenario);
-        let svgs = story.steps.iter().flat_map(|step| slides(&story, step, self.draft.lang()));
-        let with_name = |(svg, number)| (self.file_name(&format!("-{number:02}.png")), svg);
-        let pictures = svgs.zip(1_usize..).map(with_name).collect();
+        let mut pictures = Vec::new();
+        for (step, number) in story.steps.iter().zip(story.step_numbers()) {
+            for (svg, part) in slides(&story, step, self.draft.lang()).into_iter().zip(1..) {
+                pictures.push((self.file_name(&file_ending(number, part)), svg));
+            }
+        }
         Some(Effect::DownloadPngArchive { name: self.file_name(".zip"), pictures })
     }
 
