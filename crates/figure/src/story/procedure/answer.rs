@@ -103,14 +103,22 @@ impl RecordedAnswers {
         let answers = RecordedAnswers::default();
         let RecordedAnswers(by_line) = answers.clone();
         let scenario = run.scenario();
+        let is_talk = scenario.layout == StoryLayout::Talk;
         // A cure is played in one release only.
-        let compares = scenario.layout == StoryLayout::Talk && run.clusters().len() > 1;
+        let compares = is_talk && run.clusters().len() > 1;
         let compared = if compares { scenario.releases.pair() } else { None };
         let label = |release| Text::from_fn(|lang| release_label_in(scenario, release, lang));
         let labels = compared.map(|releases| releases.map(label));
 
         run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let RequestOrigin::Step { line, .. } = issued.origin else { return };
+            let refusal = refusal_label(issued, clusters);
+            // A command can take effect and still print an error, as TiUP does for a host that it
+            // cannot reach. An audience would take that for a refusal.
+            if is_talk && matches!(issued.request, Request::Command(_)) && refusal.is_none() {
+                return;
+            }
+
             let text = Text::from_fn(|lang| {
                 let output = |index| shown_output(issued, clusters, index, jq, lang);
                 let Some(labels) = &labels else { return output(0).unwrap_or_default() };
@@ -128,7 +136,6 @@ impl RecordedAnswers {
                 let [first, second] = outputs.map(Option::unwrap_or_default);
                 compare_outputs(labels, &first, &second, lang)
             });
-            let refusal = refusal_label(issued, clusters);
             by_line.borrow_mut().insert(line, RecordedAnswer { text, refusal });
         }));
         answers
