@@ -117,8 +117,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
     } else {
         let FrameHeights { wide, narrow } = FrameHeights::from_story(&story);
         let mut files = if options.markdown { site::markdown_files(&story) } else { Files::new() };
-        let mut target =
-            FigureFolder { address: options.address.clone(), files: folder::read_own_files(&out)? };
+        let mut target = FigureFolder::new(folder::read_own_files(&out)?, options.address.clone());
         for other in target.outdated_figures(&scenario.id, &bundle)? {
             let renewed = renew_figure(other, &bundle, &target)?;
             target.files.extend(renewed.clone());

@@ -26,6 +26,30 @@ pub struct FigureFolder {
 }
 
 impl FigureFolder {
+    /// The folder with these `files`. Without a new `address`, it keeps the one that it has.
+    pub fn new(files: Files, address: Option<String>) -> FigureFolder {
+        let mut folder = FigureFolder { address, files };
+        if folder.address.is_none() {
+            folder.address = folder.written_address().map(str::to_owned);
+        }
+        folder
+    }
+
+    /// The address for which the folder's files were written. The list of stories names it, in its
+    /// first link for search engines.
+    fn written_address(&self) -> Option<&str> {
+        let list = str::from_utf8(self.files.get(INCIDENTS)?).ok()?;
+        let (_, link) = list.split_once("<link rel=\"alternate\"")?;
+        let (_, href) = link.split_once("href=\"")?;
+        href.split('"').next()?.strip_suffix(INCIDENTS)
+    }
+
+    fn has_new_address(&self) -> bool {
+        let [new, written] = [self.address.as_deref(), self.written_address()]
+            .map(|address| address.map(|address| address.trim_end_matches('/')));
+        new != written
+    }
+
     /// The scenarios of the folder's figures, except that of the figure `id`, which is replaced.
     pub(crate) fn other_figures(&self, id: &str) -> Vec<Scenario> {
         let live_pages = self.files.iter().filter(|(path, _)| path.starts_with(LIVE_FOLDER));
@@ -36,15 +60,20 @@ impl FigureFolder {
         scenarios.filter(|scenario| scenario.id != id).collect()
     }
 
-    /// Those of the other figures that another version of RegionScope has written. They have to be
-    /// written again, because all stories of a folder share one lab, and must match its version.
+    /// Those of the other figures that were written for another address, or by another version of
+    /// RegionScope. They have to be written again, because all stories of a folder share one address
+    /// and one lab.
     ///
     /// # Errors
     /// If the bundle is incomplete.
     pub fn outdated_figures(&self, id: &str, bundle: &Bundle) -> Result<Vec<Scenario>> {
+        let mut figures = self.other_figures(id);
+        if self.has_new_address() {
+            return Ok(figures);
+        }
+
         let assets = Assets::from_bundle(bundle)?;
         let is_current = |link: &str| assets.by_name.values().any(|new| link.ends_with(&new.path));
-        let mut figures = self.other_figures(id);
         figures.retain(|figure| {
             let page = self.files.get(&live_page(figure)).map_or(&[][..], Vec::as_slice);
             let links = page_template::page_references(str::from_utf8(page).unwrap_or_default());
