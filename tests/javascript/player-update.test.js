@@ -7,8 +7,9 @@ import { atStep } from "../../crates/site/assets/player/position.js";
 import { initialState, stepIndex, stepNumber, wayOn, wayOnLabel } from "../../crates/site/assets/player/state.js";
 import { update } from "../../crates/site/assets/player/update.js";
 
-const INCIDENT = { stepCount: 3, isComparison: true, dial: { valueCount: 2, storyValue: 1 }, closingCount: 3, closingBeforeDial: 2, hasSummary: true };
-const RUNBOOK = { stepCount: 2, isComparison: false, dial: null, closingCount: 1, closingBeforeDial: 0, hasSummary: false };
+const ALONE = { storyIndex: 0, storyCount: 1 };
+const INCIDENT = { ...ALONE, stepCount: 3, isComparison: true, dial: { valueCount: 2, storyValue: 1 }, closingCount: 3, closingBeforeDial: 2, hasSummary: true };
+const RUNBOOK = { ...ALONE, stepCount: 2, isComparison: false, dial: null, closingCount: 1, closingBeforeDial: 0, hasSummary: false };
 const INTRODUCTION = { ...RUNBOOK, hasTour: true };
 
 const PAGE = { isEmbedded: false, isFramed: false, isInDeck: false, isSingleFile: false, isNotes: false, isOnStage: false, hasMotion: false };
@@ -280,4 +281,27 @@ test("only a talk ends on the slide with the address", () => {
     walk(player, "PageDown");
     assert.deepEqual(player.state.position, { slide: "closing", index });
   }
+});
+
+test("the keys lead from each story of a talk into its neighbors, on a phone too", () => {
+  const turn = (index, at) => [{ type: "open-story", index, opening: { type: "enter-story", at } }];
+  for (const layout of [{ ...STAGE, isSingleFile: true }, { ...PAGE, isSingleFile: true }, { ...DECK, isSingleFile: true }]) {
+    const player = new Player(layout, 0, { ...INCIDENT, storyIndex: 1, storyCount: 3 });
+    assert.deepEqual(player.press("PageUp"), turn(0, "end"));
+
+    player.send("enter-story", { at: "end" });
+    assert.deepEqual(player.state.position, { slide: "closing", index: 2 });
+    assert.equal(wayOnLabel(player.state), "onward");
+    assert.deepEqual(player.press("PageDown"), turn(2, "start"));
+    assert.deepEqual(player.send("home"), turn(0, "start"));
+
+    player.send("open", { position: atStep(3) });
+    assert.equal(wayOn(player.state).kind, "move");
+  }
+});
+
+test("the way back into a story that ends on its dial leads to the last value", () => {
+  const player = new Player(STAGE, 0, { ...INCIDENT, closingCount: 2, storyCount: 2 });
+  player.send("enter-story", { at: "end" });
+  assert.deepEqual(player.state.position, { slide: "dial", value: 0 });
 });

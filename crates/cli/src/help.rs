@@ -111,6 +111,7 @@ pub(crate) const SITE: Examples =
 pub(crate) const FIGURE: Examples = &[
     ("regionscope figure 18440 --out docs/figure", "Write the pages into a folder for a web host"),
     ("regionscope figure 18440 --single-file", "Write one HTML file that works offline"),
+    ("regionscope figure basics 18440 --single-file", "Join two stories into one talk"),
 ];
 pub(crate) const LIST: Examples = &[
     ("regionscope list", "Print the list as text"),

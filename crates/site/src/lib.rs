@@ -9,7 +9,7 @@
 //! A story page shows the story of a scenario, with a picture of each step. The live pages (the
 //! playground, the lab, the course and the embedded cluster) run the simulation in the browser; all
 //! other pages are static. Start at [`build`], then read `generator`. [`OnDemand`] makes the same
-//! files one at a time for a server, and [`single_file()`] packs one story into one HTML file.
+//! files one at a time for a server, and [`single_file()`] packs stories into one HTML file.
 //! [`markdown_files`] writes a story as a page for other sites.
 //!
 //! Pages, pictures and `embed.js` have fixed addresses. Everything that a page loads is in
@@ -45,7 +45,7 @@ pub use generator::figure_folder::{FigureFolder, has_story, would_replace_list};
 pub use generator::manifest::FILE as MANIFEST;
 pub use generator::on_demand::OnDemand;
 pub use generator::scorm::{ScormCourse, scorm_package};
-pub use generator::single_file::{is_single_file, single_file};
+pub use generator::single_file::{TalkStory, is_single_file, single_file};
 pub use layout::document::render_html;
 pub use layout::paths::live_page;
 pub use pages::markdown::markdown_files;

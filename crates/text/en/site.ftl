@@ -68,6 +68,7 @@ figure-shown-release = Release shown
 figure-live-return = Back to the story (Esc)
 figure-back = Back
 figure-next = Next
+figure-next-story = Next story
 figure-begin = Start the story
 figure-unknown = The address asks for { $asked }, which does not exist. Available: { $known }
 figure-step = Step { $step } of { $count }

@@ -53,6 +53,7 @@ figure-shown-release = 显示的版本
 figure-live-return = 返回案例（Esc）
 figure-back = 上一步
 figure-next = 下一步
+figure-next-story = 下一个案例
 figure-begin = 从头看起
 figure-unknown = 地址中的 { $asked } 不存在。可用：{ $known }
 figure-step = 第 { $step } 步，共 { $count } 步

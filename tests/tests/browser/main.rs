@@ -25,6 +25,7 @@ mod few_controls;
 mod header;
 mod input;
 mod introduction;
+mod joined_talk;
 mod kept;
 mod keyboard;
 mod layout;

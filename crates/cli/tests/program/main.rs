@@ -35,6 +35,7 @@ mod scenarios;
 mod shell;
 mod site;
 mod snapshot;
+mod talks;
 mod topology;
 
 use std::fs::File;

@@ -26,7 +26,7 @@ impl Folder {
         files.iter().try_for_each(|(name, content)| self.put(&format!("dist/{name}"), content))
     }
 
-    fn path(&self, name: &str) -> PathBuf {
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
         self.0.path().join(name)
     }
 
@@ -39,14 +39,14 @@ impl Folder {
         crate::command(self.0.path(), &format!("{arguments} --site dist"))
     }
 
-    fn succeeds(&self, arguments: &str) -> Result<()> {
+    pub(crate) fn succeeds(&self, arguments: &str) -> Result<()> {
         let output = self.command(arguments).output()?;
         assert!(output.status.success(), "{arguments}: {output:?}");
         Ok(())
     }
 
     /// Checks that a call fails for this reason and changes no file.
-    fn refuses(&self, arguments: &str, reason: &str) -> Result<()> {
+    pub(crate) fn refuses(&self, arguments: &str, reason: &str) -> Result<()> {
         let before = contents(self.0.path())?;
         let output = self.command(arguments).output()?;
         assert_eq!(output.status.code(), Some(64), "{arguments}");
@@ -81,7 +81,7 @@ fn contents(folder: &Path) -> Result<Files> {
     Ok(files)
 }
 
-const RUNBOOK: &str = "scenario runbook
+pub(crate) const RUNBOOK: &str = "scenario runbook
 releases 8.5.8
 store 1,2,3,4 tikv
 table pay.ledger

@@ -1,4 +1,5 @@
-// The position in the page's address: `?step=5`, `#step-5`, `#dial` and `#closing-2`.
+// The position in the page's address: `?step=5`, `#step-5`, `#dial` and `#closing-2`. In a talk,
+// `?story=ID` names the story, unless it is the first.
 //
 // A position counts the published steps. An address also counts the setup steps before them, and
 // the address of a setup step opens the first published one.
@@ -6,6 +7,7 @@ import { bringIntoView, findAll } from "./page.js";
 import { openingFragment, parameters, readChoice, reportUnknown } from "./parameters.js";
 import { atStep } from "./position.js";
 import { isOrdinaryPage } from "./state.js";
+import { indexOfStory, talkStories } from "./talk.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
 /** @import { Position } from "./position.js" */
@@ -44,14 +46,38 @@ const positionOfFragment = (page, state, fragment) => {
  * storage, so it holds the position at which the story reopens.
  * @type {(state: State) => void}
  */
-export const savePlaceInDeck = ({ layout, position }) => {
-  if (layout.isInDeck) window.name = new URLSearchParams({ address: openingAddress, position: JSON.stringify(position) }).toString();
+export const savePlaceInDeck = ({ layout, outline, position }) => {
+  if (!layout.isInDeck) return;
+  const place = JSON.stringify({ storyIndex: outline.storyIndex, position });
+  window.name = new URLSearchParams({ address: openingAddress, place }).toString();
 };
 
-/** @type {() => Position | null} */
+/** @type {() => { storyIndex: number, position: Position } | null} */
 const placeInDeck = () => {
-  const place = new URLSearchParams(window.name);
-  return place.get("address") === openingAddress ? JSON.parse(place.get("position") ?? "null") : null;
+  const saved = new URLSearchParams(window.name);
+  return saved.get("address") === openingAddress ? JSON.parse(saved.get("place") ?? "null") : null;
+};
+
+/**
+ * The index of the story with which a talk opens.
+ * @type {(story: HTMLElement) => number}
+ */
+export const openingStoryIndex = (story) => {
+  if (talkStories.length < 2) return 0;
+  const ids = talkStories.map(({ id }) => id);
+  return placeInDeck()?.storyIndex ?? indexOfStory(readChoice({ story }, "story", ids) ?? ids[0]);
+};
+
+/**
+ * Names a talk's story in the address. The step of the story before is dropped.
+ * @type {(index: number) => void}
+ */
+export const writeStoryToAddress = (index) => {
+  const address = new URL(location.href);
+  address.searchParams.delete("step");
+  address.searchParams.delete("story");
+  if (index > 0) address.searchParams.set("story", talkStories[index].id);
+  history.replaceState(null, "", address);
 };
 
 /**
@@ -67,7 +93,7 @@ const positionOfParameter = (page, state) => {
 export const openingPosition = (page, state) => {
   const fromParameter = positionOfParameter(page, state);
   const fromFragment = positionOfFragment(page, state, openingFragment);
-  return placeInDeck() ?? fromFragment ?? fromParameter;
+  return placeInDeck()?.position ?? fromFragment ?? fromParameter;
 };
 
 /** Whether the address names a step, or did so when the page was opened. */
@@ -100,7 +126,8 @@ export const showTranslationLink = (page, { position }) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const followAddress = (page, currentState, dispatch) => {
-  addEventListener("hashchange", () => {
+  const { signal } = page;
+  const followFragment = () => {
     // The browser's Back button has led to the address with which the story began.
     if (location.hash === "") return dispatch({ type: "go-to", position: positionOfParameter(page, currentState()) });
     const position = positionOfFragment(page, currentState(), location.hash);
@@ -108,5 +135,19 @@ export const followAddress = (page, currentState, dispatch) => {
     dispatch({ type: "go-to", position });
     // The browser has looked for the step before it was shown.
     bringIntoView(page.story);
-  });
+  };
+  addEventListener("hashchange", followFragment, { signal });
+
+  // The Back button can also lead into another story of a talk.
+  const followStory = () => {
+    const index = Math.max(indexOfStory(new URLSearchParams(location.search).get("story")), 0);
+    if (index !== currentState().outline.storyIndex) dispatch({ type: "history-to-story", index });
+  };
+  addEventListener("popstate", followStory, { signal });
 };
+
+/**
+ * The position that the address names now.
+ * @type {(page: Page, state: State) => Position}
+ */
+export const positionInAddress = (page, state) => positionOfFragment(page, state, location.hash) ?? atStep(0);

@@ -1,8 +1,8 @@
 // The bar of a story's buttons, and the status that tells a screen reader where they have led.
 import { closestToTarget, findAll, findOne, isFramed, reflect, setText, shownStep } from "./page.js";
-import { atStep, previousPosition } from "./position.js";
+import { atStep } from "./position.js";
 import { linesOfPart } from "./procedure.js";
-import { canPlay, isAtPublishedStep, isInPlay, slidesOf, stepIndex, stepNumber, wayOn, wayOnLabel } from "./state.js";
+import { canGoBack, canPlay, isAtPublishedStep, isInPlay, slidesOf, stepIndex, stepNumber, wayOn, wayOnLabel } from "./state.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
 /** @import { State } from "./state.js" */
@@ -35,7 +35,7 @@ export const showControls = (page, state) => {
   const go = findOne(controls, ".go", HTMLElement);
   setText(go, nextAction(page, state) ?? go.dataset[wayOnLabel(state)] ?? "");
   reflect(go, "aria-disabled", wayOn(state) ? null : "true");
-  findOne(controls, ".back", HTMLButtonElement).disabled = previousPosition(state.position, slidesOf(state)) === null;
+  findOne(controls, ".back", HTMLButtonElement).disabled = !canGoBack(state);
   reflect(findOne(controls, ".replay", HTMLElement), "aria-disabled", canPlay(state) && !isInPlay(state) ? null : "true");
 
   const step = stepNumber(state);
@@ -73,17 +73,19 @@ export const announceSlide = (page, state) => {
 };
 
 /** @type {(page: Page, dispatch: Dispatch) => void} */
-export const listenToControls = ({ story, controls, ending }, dispatch) => {
+export const listenToControls = ({ story, controls, ending, signal }, dispatch) => {
   const fullScreenButton = findOne(controls, ".stage", HTMLElement);
   fullScreenButton.hidden = !document.fullscreenEnabled;
   fullScreenButton.addEventListener("click", () => (document.fullscreenElement ? document.exitFullscreen() : story.requestFullscreen()));
 
-  story.addEventListener("click", (event) => {
+  /** @type {(event: Event) => void} */
+  const handleClick = (event) => {
     if (closestToTarget(event, ".steps .go, .story > .start")) dispatch({ type: "forward" });
     if (closestToTarget(event, ".steps .back")) dispatch({ type: "back" });
     if (closestToTarget(event, ".steps .replay")) dispatch({ type: "replay" });
     if (closestToTarget(event, ".steps")) dispatch({ type: "prepare" });
-  });
+  };
+  story.addEventListener("click", handleClick, { signal });
 
   // In a frame, following the link of a dash or a term would scroll the page around it.
   if (!isFramed) return;

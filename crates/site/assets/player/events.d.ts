@@ -27,6 +27,8 @@ export type PlayerEvent =
   | PlayEvent
   /** The page opens here. Its step does not play, because nobody has asked for the simulation yet. */
   | { type: "open"; position: Position }
+  /** The reader has come from another story of the talk. */
+  | { type: "enter-story"; at: "start" | "end" }
   | { type: "forward" }
   | { type: "back" }
   | { type: "home" }
@@ -45,6 +47,10 @@ export type PlayerEvent =
   | { type: "open-notes" }
   /** The other window of a talk has gone here. */
   | { type: "follow"; position: Position }
+  /** The same for a position in another story of the talk. */
+  | { type: "follow-to-story"; index: number; position: Position }
+  /** The browser's history has led to another story of the talk. */
+  | { type: "history-to-story"; index: number }
   | { type: "stage-plays"; isPlaying: boolean }
   | { type: "stage-covered"; isCovered: boolean }
   /** A key in the speaker's notes that is meant for the stage. */
@@ -60,6 +66,8 @@ export type Effect =
   | { type: "enter-slide" }
   | { type: "scroll-to-story" }
   | { type: "scroll-below" }
+  /** Ends this player. That of the talk's story with this index begins with the event `opening`, or else where the address says. */
+  | { type: "open-story"; index: number; opening?: PlayerEvent }
   | { type: "open-tour" }
   | { type: "open-notes" }
   | { type: "skip-on-stage" }

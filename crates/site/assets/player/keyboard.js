@@ -38,5 +38,5 @@ const handleKey = (page, state, event, dispatch) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const listenToKeyboard = (page, currentState, dispatch) => {
-  addEventListener("keydown", (event) => handleKey(page, currentState(), event, dispatch));
+  addEventListener("keydown", (event) => handleKey(page, currentState(), event, dispatch), { signal: page.signal });
 };

@@ -1,7 +1,6 @@
 // What each key means in each state. A presentation remote sends Page Up and Page Down, and `b` or
 // `.` for a black screen.
-import { previousPosition } from "./position.js";
-import { canPlay, slidesOf, wayOn } from "./state.js";
+import { canGoBack, canPlay, wayOn } from "./state.js";
 /** @import { PlayerEvent } from "./events.js" */
 /** @import { State } from "./state.js" */
 
@@ -31,7 +30,7 @@ export const eventForKey = (state, key) => {
       return sharesKeys && !wayOn(state) ? null : { type: "forward" };
     case "PageUp":
     case "ArrowLeft":
-      return sharesKeys && !previousPosition(state.position, slidesOf(state)) ? null : { type: "back" };
+      return sharesKeys && !canGoBack(state) ? null : { type: "back" };
     case "Home":
       return sharesKeys ? null : { type: "home" };
     case "r":

@@ -76,13 +76,15 @@ export const showLab = (page, state, before, dispatch) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const listenToLab = (page, currentState, dispatch) => {
-  const { story, labDialog } = page;
-  story.addEventListener("click", (event) => {
+  const { story, labDialog, signal } = page;
+  /** @type {(event: Event) => void} */
+  const openLink = (event) => {
     const link = closestToTarget(event, 'a[href*="?incident="], a[href*="#v"]');
     if (!(link instanceof HTMLAnchorElement) || !(document.fullscreenElement || isSingleFile())) return;
     event.preventDefault();
     dispatch({ type: "open-lab", address: link.href });
-  });
+  };
+  story.addEventListener("click", openLink, { signal });
 
   findOne(labDialog, "button", HTMLElement).addEventListener("click", () => dispatch({ type: "close-lab" }));
   // Escape closes the dialog by itself. The event comes later, when it may be open again.
@@ -90,7 +92,8 @@ export const listenToLab = (page, currentState, dispatch) => {
     if (!labDialog.open) dispatch({ type: "close-lab" });
   });
 
-  addEventListener("message", (/** @type {MessageEvent<AppMessage>} */ { data, source }) => {
+  /** @type {(event: MessageEvent<AppMessage>) => void} */
+  const handleMessage = ({ data, source }) => {
     if (!source || source !== labDialog.querySelector("iframe")?.contentWindow) return;
     if (data.type === "listening") tellPresented(page, currentState());
     if (data.type === "blank") dispatch({ type: "black", isBlack: true });
@@ -98,5 +101,6 @@ export const listenToLab = (page, currentState, dispatch) => {
     if (data.type === "home") dispatch({ type: "home" });
     // A single file has not failed for its network, so its frame stays and gives the reason.
     if (data.type === "failed" && !isSingleFile()) dispatch({ type: "lab-failed" });
-  });
+  };
+  addEventListener("message", handleMessage, { signal });
 };

@@ -39,14 +39,18 @@ const keepTalk = async ({ dial }) => {
 
 /** @type {(page: Page, dispatch: Dispatch) => void} */
 export const watchLayout = (page, dispatch) => {
+  const { story, signal } = page;
   const report = () => dispatch({ type: "layout", layout: readLayout(page) });
-  addEventListener("resize", report);
-  reducedMotion.addEventListener("change", report);
-  new MutationObserver(report).observe(document.documentElement, { attributeFilter: ["data-deck"] });
+  addEventListener("resize", report, { signal });
+  reducedMotion.addEventListener("change", report, { signal });
+  const observer = new MutationObserver(report);
+  observer.observe(document.documentElement, { attributeFilter: ["data-deck"] });
+  signal.addEventListener("abort", () => observer.disconnect());
 
-  page.story.addEventListener("fullscreenchange", () => {
+  const reportFullScreen = () => {
     dispatch({ type: "full-screen", layout: readLayout(page), hasChosenStep: hasChosenStep() });
     // Where the browser stores nothing, the talk still has its still pictures.
     if (document.fullscreenElement && !isSingleFile()) keepTalk(page).catch(() => {});
-  });
+  };
+  story.addEventListener("fullscreenchange", reportFullScreen, { signal });
 };

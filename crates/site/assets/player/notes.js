@@ -5,6 +5,7 @@ import { eventForKey } from "./keys.js";
 import { findAll } from "./page.js";
 import { hasFixedHeight } from "./procedure.js";
 import { isCovered, isInPlay, slidesOf } from "./state.js";
+import { indexOfStory } from "./talk.js";
 /** @import { Dispatch } from "./events.js" */
 /** @import { Page } from "./page.js" */
 /** @import { Position } from "./position.js" */
@@ -27,7 +28,8 @@ const broadcast = ({ story }, message) => channel?.postMessage({ ...message, sto
 
 /** @type {(page: Page, state: State) => void} */
 export const openNotes = (page, state) => {
-  window.open(`${location.pathname}?notes${fragmentOf(page, state.position)}`, "notes", "width=900,height=800");
+  const story = state.outline.storyIndex > 0 ? `&story=${encodeURIComponent(page.story.dataset.story ?? "")}` : "";
+  window.open(`${location.pathname}?notes${story}${fragmentOf(page, state.position)}`, "notes", "width=900,height=800");
 };
 
 /** @type {(page: Page, state: State) => void} */
@@ -62,14 +64,18 @@ export const informNotes = (page, state, before) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const connectNotes = (page, currentState, dispatch) => {
-  const { story } = page;
+  const { story, signal } = page;
   const { isNotes } = currentState().layout;
   document.body.classList.toggle("notes", isNotes);
   if (isNotes) findAll(story, "details").forEach((details) => details.setAttribute("open", ""));
 
-  channel = new BroadcastChannel("regionscope");
-  channel.addEventListener("message", (/** @type {MessageEvent<NotesMessage & { story: string }>} */ { data }) => {
-    if (data.story !== story.dataset.story) return;
+  /** @type {(event: MessageEvent<NotesMessage & { story: string }>) => void} */
+  const handleMessage = ({ data }) => {
+    if (data.story !== story.dataset.story) {
+      const index = indexOfStory(data.story);
+      if (index >= 0 && data.type === "position" && data.isNotes !== isNotes) dispatch({ type: "follow-to-story", index, position: data.position });
+      return;
+    }
     if (data.type === "position" && data.isNotes !== isNotes) dispatch({ type: "follow", position: data.position });
     if (data.type === "parts" && isNotes) dispatch({ type: "stage-parts", position: data.position, partCount: data.partCount });
     if (data.type === "plays" && isNotes) dispatch({ type: "stage-plays", isPlaying: data.isPlaying });
@@ -79,9 +85,13 @@ export const connectNotes = (page, currentState, dispatch) => {
       const event = eventForKey(currentState(), data.key);
       if (event) dispatch(event);
     }
-  });
+  };
+  channel ??= new BroadcastChannel("regionscope");
+  channel.addEventListener("message", handleMessage, { signal });
+
   // A stage that is reloaded or closed needs the remote's keys no longer.
-  addEventListener("pagehide", () => {
+  const releaseKeys = () => {
     if (isCovered(currentState())) broadcast(page, { type: "covered", isCovered: false });
-  });
+  };
+  addEventListener("pagehide", releaseKeys, { signal });
 };

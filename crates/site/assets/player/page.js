@@ -49,11 +49,16 @@ export const bringIntoView = (element, options) => {
   if (!isFramed) element.scrollIntoView(options);
 };
 
-/** @param {HTMLElement} story */
-export const findPage = (story) => {
+/**
+ * @param {HTMLElement} story
+ * @param {AbortSignal} signal
+ */
+export const findPage = (story, signal) => {
   const dial = document.getElementById("dial");
   return {
     story,
+    /** Is aborted when another story of the talk takes the page. That removes this story's listeners. */
+    signal,
     headline: findOne(story, "h1", HTMLElement),
     /** The box around all steps. */
     moments: findOne(story, ".moments", HTMLElement),
@@ -74,8 +79,10 @@ export const findPage = (story) => {
 
 /** @typedef {ReturnType<typeof findPage>} Page */
 
-/** @type {(page: Page) => Outline} */
-export const readOutline = ({ story, steps, slider, ending, closingSlides }) => ({
+/** @type {(page: Page, storyIndex: number, storyCount: number) => Outline} */
+export const readOutline = ({ story, steps, slider, ending, closingSlides }, storyIndex, storyCount) => ({
+  storyIndex,
+  storyCount,
   stepCount: steps.length,
   isComparison: story.dataset.first === "0",
   dial: slider && { valueCount: Number(slider.max) + 1, storyValue: Number(slider.defaultValue) },

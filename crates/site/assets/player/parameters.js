@@ -1,5 +1,5 @@
 // The parameters of a page, such as `?theme=dark&release=8.5.8&lang=zh`. A story answers a wrong
-// value with those that would be right. address.js reads `step`.
+// value with those that would be right. address.js reads `step` and `story`.
 import { isFramed } from "./page.js";
 /** @import { Page } from "./page.js" */
 
@@ -44,7 +44,7 @@ export const applyEarlyParameters = () => {
  */
 const fillIn = (template = "", first, second) => template.replace(/%[12]/g, (mark) => (mark === "%1" ? first : second));
 
-/** @type {(page: Page, name: string, value: string, known: string[]) => void} */
+/** @type {(page: Pick<Page, "story">, name: string, value: string, known: string[]) => void} */
 export const reportUnknown = ({ story }, name, value, known) => {
   const textContent = fillIn(document.body.dataset.unknown, `${name}=${value}`, known.join(", "));
   const note = Object.assign(document.createElement("p"), { className: "card", textContent });
@@ -54,7 +54,7 @@ export const reportUnknown = ({ story }, name, value, known) => {
 
 /**
  * The value of a parameter, or `null` if it is missing or wrong.
- * @type {(page: Page, name: string, known: string[]) => string | null}
+ * @type {(page: Pick<Page, "story">, name: string, known: string[]) => string | null}
  */
 export const readChoice = (page, name, known) => {
   const value = parameters.get(name);

@@ -95,3 +95,9 @@ export const previousPosition = (position, { firstStep, lastStep, dialValues, cl
   if (position.index === closingBeforeDial && dialValues.length > 0) return { slide: "dial", value: dialValues[dialValues.length - 1] };
   return beforeClosingSlide(position.index);
 };
+
+/**
+ * The last slide of a story that has closing slides, as every story of a talk does.
+ * @type {(slides: Slides) => Position}
+ */
+export const lastPosition = (slides) => previousPosition({ slide: "closing", index: slides.closingCount }, slides) ?? atStep(slides.lastStep);

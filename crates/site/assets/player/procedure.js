@@ -1,5 +1,6 @@
 // The layout of the commands below a step's picture. On a stage and in a talk nothing scrolls, so a
 // long procedure is shown in parts, one after the other.
+import { WORDS_SHARE, releaseWords } from "./long-words.js";
 import { findAll, findOne, shownStep } from "./page.js";
 import { isAtPublishedStep, stepIndex } from "./state.js";
 /** @import { Page } from "./page.js" */
@@ -34,26 +35,31 @@ const divideProcedure = (step, room) => {
 /**
  * Divides each procedure, and returns the number of parts of each step. In a talk, in a runbook and
  * on a stage, each step also gets the room of the longest heading and of the highest part. So the
- * picture has the same box in all of them.
+ * picture has the same box in all of them. Only a very long heading takes more, from its own picture.
  * @type {(page: Page, layout: Layout) => number[]}
  */
 export const measureSteps = (page, layout) => {
   const { story, steps } = page;
   const sentences = findAll(story, ".moment > .say");
   const procedures = findAll(story, ".moment > .procedure");
+  releaseWords();
   for (const box of [...sentences, ...procedures]) box.style.minHeight = "";
   for (const line of partsByStep.flat(2)) line.hidden = false;
   partsByStep = [];
   if (!layout.isOnStage && !story.matches(".talk, .runbook")) return [];
 
+  const maxHeading = hasFixedHeight(page, layout) ? WORDS_SHARE * story.clientHeight : Infinity;
   story.classList.add("measuring");
   const headingHeights = steps.map((step, index) => heightBetween(findOne(step, "h2", HTMLElement), sentences[index]));
-  const sentenceRooms = sentences.map((say, index) => heightBetween(say, say) + Math.max(...headingHeights) - headingHeights[index]);
+  const headingRoom = Math.max(0, ...headingHeights.filter((height) => height <= maxHeading));
+  const sentenceRooms = sentences.map((say, index) => heightBetween(say, say) + headingRoom - headingHeights[index]);
   if (hasFixedHeight(page, layout)) partsByStep = steps.map((step) => divideProcedure(step, PART_SHARE * story.clientHeight));
   const highestPart = Math.max(0, ...partsByStep.flat().map((lines) => heightBetween(lines[0], lines[lines.length - 1])));
   story.classList.remove("measuring");
 
-  sentences.forEach((say, index) => (say.style.minHeight = `${sentenceRooms[index]}px`));
+  sentences.forEach((say, index) => {
+    if (headingHeights[index] <= maxHeading) say.style.minHeight = `${sentenceRooms[index]}px`;
+  });
   if (!hasFixedHeight(page, layout)) return [];
   for (const procedure of procedures) {
     const needed = Math.ceil(highestPart + parseFloat(getComputedStyle(procedure).paddingTop));

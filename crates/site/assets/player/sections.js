@@ -39,10 +39,12 @@ export const turnSection = ({ story }, offset) => {
 };
 
 /** @type {(page: Page, isEmbedded: boolean) => void} */
-export const listenToSectionLinks = ({ story }, isEmbedded) => {
-  document.addEventListener("click", (event) => {
+export const listenToSectionLinks = ({ story, signal }, isEmbedded) => {
+  /** @type {(event: Event) => void} */
+  const unfoldCures = (event) => {
     if (closestToTarget(event, '.real [href="#cures"]')) document.querySelector("#cures .solutions")?.setAttribute("open", "");
-  });
+  };
+  document.addEventListener("click", unfoldCures, { signal });
 
   // The section "On a real cluster" lies outside a frame's story, and outside the full screen.
   for (const label of findAll(story, ".real-label")) {

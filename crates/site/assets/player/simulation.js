@@ -114,17 +114,26 @@ const eventOfMessage = (message) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const listenToSimulation = (page, currentState, dispatch) => {
-  addEventListener("message", (/** @type {MessageEvent<AppMessage | ThemeMessage>} */ { data, source }) => {
+  const { signal } = page;
+  /** @type {(event: MessageEvent<AppMessage | ThemeMessage>) => void} */
+  const handleMessage = ({ data, source }) => {
     // The page around the story may change its theme.
     if (data?.type === "theme") return tellSimulation(data);
     if (!frame || source !== frame.contentWindow) return;
     if (data.type === "loaded") tellSimulation({ type: "theme", background: document.documentElement.style.getPropertyValue("--paper") });
     const event = eventOfMessage(data);
     if (event) dispatch(event);
-  });
+  };
+  addEventListener("message", handleMessage, { signal });
 
   const realign = () => alignFrame(page, currentState());
   const observer = new ResizeObserver(realign);
   for (const scene of findAll(page.story, ".scene")) observer.observe(scene);
   page.moments.addEventListener("scroll", realign);
+
+  signal.addEventListener("abort", () => {
+    observer.disconnect();
+    takeFocusFromSimulation();
+    frame = null;
+  });
 };

@@ -1,15 +1,13 @@
 // Shows the slide of the player's position. The classes are for the style sheets, and for framed.js
 // to measure a step.
 import { addressNumber } from "./address.js";
+import { fitWords, wordsOfSlide } from "./long-words.js";
 import { findAll, shownStep } from "./page.js";
 import { showPart } from "./procedure.js";
 import { stepIndex, stepNumber } from "./state.js";
 import { limitExplanation } from "./terms.js";
 /** @import { Page } from "./page.js" */
 /** @import { State } from "./state.js" */
-
-/** The sizes that a closing slide's text may shrink to. */
-const SMALLER_PERCENTS = [92, 84, 76, 68, 60];
 
 /**
  * Moves the dial into the story while it is the slide, and back to its place below it.
@@ -53,34 +51,21 @@ export const showSlide = (page, state) => {
 };
 
 /**
- * Makes the text of a closing slide smaller until it fits the stage. Below the smallest size, which
- * can be read from the back of the room, the slide scrolls.
- * @type {(page: Page, state: State) => void}
- */
-export const fitClosingSlide = ({ ending, closingSlides }, { position, layout }) => {
-  if (position.slide !== "closing") return;
-  const { style } = closingSlides[position.index];
-  style.fontSize = "";
-  if (!layout.isOnStage) return;
-  for (const percent of SMALLER_PERCENTS) {
-    if (ending.scrollHeight <= ending.clientHeight) return;
-    style.fontSize = `${percent}%`;
-  }
-};
-
-/**
- * Scrolls through a closing slide or an unfolded answer that is higher than its box, and returns
- * whether there was more to see.
+ * Scrolls through words or an unfolded answer that are higher than their box, and returns whether
+ * there was more to see.
  * @type {(page: Page, state: State) => boolean}
  */
 export const scrollWithinSlide = (page, state) => {
-  const { slide } = state.position;
-  if (slide === "dial") return false;
-  const box = slide === "closing" ? page.ending : shownStep(page, state).querySelector(".moment > .procedure:has(> :not([hidden]) details[open])");
-  if (!box || box.scrollHeight - box.scrollTop - box.clientHeight <= 1) return false;
-  const before = box.scrollTop;
-  box.scrollBy({ top: 0.8 * box.clientHeight, behavior: "instant" });
-  return box.scrollTop > before;
+  if (state.position.slide === "dial") return false;
+  const { words, box } = wordsOfSlide(page, state);
+  const answers = findAll(shownStep(page, state), ".moment > .procedure:has(> :not([hidden]) details[open])");
+  for (const scroller of box ? [box] : [...words, ...answers]) {
+    if (scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight <= 1) continue;
+    const before = scroller.scrollTop;
+    scroller.scrollBy({ top: 0.8 * scroller.clientHeight, behavior: "instant" });
+    if (scroller.scrollTop > before) return true;
+  }
+  return false;
 };
 
 /**
@@ -92,7 +77,7 @@ export const enterSlide = (page, state) => {
   const { position } = state;
   page.moments.scrollTop = 0;
   page.ending.scrollTop = 0;
-  fitClosingSlide(page, state);
+  fitWords(page, state);
   limitExplanation(shownStep(page, state));
   if (position.slide === "dial") page.dial?.querySelector("h2")?.focus({ preventScroll: true });
   // The filled button keeps the focus, so that Enter leads through all closing slides.

@@ -14,10 +14,12 @@ export const showSmallFrame = ({ story }, { side, isUnfolded }) => {
 };
 
 /** @type {(page: Page, dispatch: Dispatch) => void} */
-export const listenToSmallFrame = ({ story }, dispatch) => {
-  story.addEventListener("click", (event) => {
+export const listenToSmallFrame = ({ story, signal }, dispatch) => {
+  /** @type {(event: Event) => void} */
+  const handleClick = (event) => {
     const tab = closestToTarget(event, ".release-switch button");
     if (tab) dispatch({ type: "choose-side", side: Number(tab.getAttribute("value")) });
     if (closestToTarget(event, ".unfold")) dispatch({ type: "toggle-sentence" });
-  });
+  };
+  story.addEventListener("click", handleClick, { signal });
 };

@@ -1,10 +1,12 @@
 // The state of a story's player, and what follows from it. update.js gives the next state.
-import { atStep, dialOrder, nextPosition } from "./position.js";
+import { atStep, dialOrder, nextPosition, previousPosition } from "./position.js";
 /** @import { Position, Slides } from "./position.js" */
 
 /**
  * What a story consists of. It never changes.
  * @typedef {object} Outline
+ * @property {number} storyIndex Its place among the stories of its talk.
+ * @property {number} storyCount
  * @property {number} stepCount
  * @property {boolean} isComparison Whether it compares releases. If so, step 0 is the cluster at the start, and not a title slide.
  * @property {{ valueCount: number, storyValue: number } | null} dial
@@ -136,11 +138,12 @@ export const isOrdinaryPage = (layout) => !layout.isOnStage && !layout.isNotes &
 
 /**
  * Whether the last step leads to the sections below the story. An address or the speaker's notes
- * can still open a later slide on such a page, and the keys then go on from there.
+ * can still open a later slide on such a page, and the keys then go on from there. In a talk of
+ * several stories, the keys have to lead on to the next one.
  * @type {(state: State) => boolean}
  */
 const endsBelow = ({ outline, layout, position }) =>
-  isOrdinaryPage(layout) && position.slide === "step" && (outline.dial !== null || outline.hasSummary);
+  isOrdinaryPage(layout) && position.slide === "step" && outline.storyCount === 1 && (outline.dial !== null || outline.hasSummary);
 
 /** @type {(state: State) => number[]} */
 const dialValues = ({ outline: { dial }, layout, dialValue }) => {
@@ -175,7 +178,7 @@ export const slidesOf = (state) => {
 };
 
 /**
- * @typedef {{ kind: "skip" } | { kind: "move", to: Position } | { kind: "scroll-below" } | { kind: "tour" }} WayOn
+ * @typedef {{ kind: "skip" } | { kind: "move", to: Position } | { kind: "next-story" } | { kind: "scroll-below" } | { kind: "tour" }} WayOn
  */
 
 /**
@@ -186,20 +189,25 @@ export const wayOn = (state) => {
   if (isInPlay(state) || state.stage.isPlaying) return { kind: "skip" };
   const to = nextPosition(state.position, slidesOf(state));
   if (to) return { kind: "move", to };
+  if (state.outline.storyIndex + 1 < state.outline.storyCount) return { kind: "next-story" };
   if (endsBelow(state)) return { kind: "scroll-below" };
   if (state.outline.hasTour && isOrdinaryPage(state.layout)) return { kind: "tour" };
   return null;
 };
 
+/** @type {(state: State) => boolean} */
+export const canGoBack = (state) => state.outline.storyIndex > 0 || previousPosition(state.position, slidesOf(state)) !== null;
+
 /**
  * The label of the filled button, as the name of the button's `data-` attribute that has its text.
- * @type {(state: State) => "begin" | "next" | "skip" | "dial" | "summary" | "tour"}
+ * @type {(state: State) => "begin" | "next" | "skip" | "dial" | "summary" | "onward" | "tour"}
  */
 export const wayOnLabel = (state) => {
   const { outline, position } = state;
   const way = wayOn(state);
   if (!way) return "next";
   if (way.kind === "skip" || way.kind === "tour") return way.kind;
+  if (way.kind === "next-story") return "onward";
   if (way.kind === "scroll-below") return outline.hasSummary ? "summary" : "dial";
 
   if (way.to.slide === "dial" && position.slide !== "dial") return "dial";

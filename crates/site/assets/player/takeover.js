@@ -71,7 +71,7 @@ const isNextAction = ({ steps }, state, target) => {
 
 /** @type {(page: Page, currentState: () => State, dispatch: Dispatch) => void} */
 export const listenToTakeover = (page, currentState, dispatch) => {
-  const { story, controls, liveBar } = page;
+  const { story, controls, liveBar, signal } = page;
   /** @type {(event: Event, selector: string) => void} */
   const takeOver = (event, selector) => {
     const control = closestToTarget(event, selector);
@@ -91,17 +91,19 @@ export const listenToTakeover = (page, currentState, dispatch) => {
     const cluster = control.closest("[data-world]")?.getAttribute("data-world");
     dispatch({ type: "take-over", touched: control.dataset.target ? `${control.dataset.target}@${cluster}` : null });
   };
-  story.addEventListener("click", (event) => takeOver(event, ".step [data-target], .to-live"));
-  story.addEventListener("keydown", (event) => {
+  story.addEventListener("click", (event) => takeOver(event, ".step [data-target], .to-live"), { signal });
+  /** @type {(event: KeyboardEvent) => void} */
+  const handleKey = (event) => {
     if (event.key === "Enter" || event.key === " ") takeOver(event, ".step [data-target]");
-  });
+  };
+  story.addEventListener("keydown", handleKey, { signal });
   findOne(liveBar, "button", HTMLElement).addEventListener("click", () => dispatch({ type: "hand-back" }));
 
   // A menu or a dialog that closes in the hidden frame moves the focus there, although the frame is
   // inert. A presentation remote would then reach nothing.
-  addEventListener("blur", () => {
-    setTimeout(() => {
-      if (currentState().phase.name !== "live" && takeFocusFromSimulation()) returnFocus();
-    });
-  });
+  const reclaimFocus = () => {
+    if (currentState().phase.name !== "live" && takeFocusFromSimulation()) returnFocus();
+  };
+  addEventListener("blur", () => setTimeout(reclaimFocus), { signal });
+  signal.addEventListener("abort", () => keyboard?.unlock());
 };

@@ -1,7 +1,7 @@
 // The player's next state. Nothing here touches the page: main.js shows the state, and performs the
 // effects. The handlers replace fields of a copy of the state, and never change a nested value.
 import { directSimulation, handlePlayEvent, loadSimulation, playOnArrival, showResult } from "./play.js";
-import { atStep, clampPosition, isSameSlide, previousPosition } from "./position.js";
+import { atStep, clampPosition, isSameSlide, lastPosition, previousPosition } from "./position.js";
 import { isOrdinaryPage, slidesOf, stepNumber, wayOn } from "./state.js";
 /** @import { Effect, PlayerEvent } from "./events.js" */
 /** @import { Position } from "./position.js" */
@@ -41,9 +41,22 @@ const goTo = (state, effects, position) => {
   effects.push({ type: "publish" });
 };
 
+/** @type {(effects: Effect[], index: number, at: "start" | "end") => void} */
+const turnToStory = (effects, index, at) => {
+  effects.push({ type: "open-story", index, opening: { type: "enter-story", at } });
+};
+
+/** @type {(state: State, effects: Effect[]) => void} */
+const goBack = (state, effects) => {
+  const position = previousPosition(state.position, slidesOf(state));
+  if (!position && state.outline.storyIndex > 0) return turnToStory(effects, state.outline.storyIndex - 1, "end");
+  goTo(state, effects, position);
+};
+
 /** @type {(state: State, effects: Effect[]) => void} */
 const goForward = (state, effects) => {
   const way = wayOn(state);
+  if (way?.kind === "next-story") return turnToStory(effects, state.outline.storyIndex + 1, "start");
   if (way?.kind === "skip") {
     if (state.stage.isPlaying) effects.push({ type: "skip-on-stage" });
     state.stage = { ...state.stage, isPlaying: false };
@@ -80,11 +93,15 @@ const handleEvent = (state, effects, event) => {
   switch (event.type) {
     case "open":
       return setPosition(state, event.position);
+    case "enter-story":
+      effects.push({ type: "scroll-to-story" }, { type: "publish" });
+      return setPosition(state, event.at === "start" ? atStep(0) : lastPosition(slidesOf(state)));
     case "forward":
       return goForward(state, effects);
     case "back":
-      return goTo(state, effects, previousPosition(state.position, slidesOf(state)));
+      return goBack(state, effects);
     case "home":
+      if (state.outline.storyIndex > 0) return turnToStory(effects, 0, "start");
       state.lab = null;
       showResult(state, effects);
       return goTo(state, effects, atStep(slidesOf(state).firstStep));
@@ -140,6 +157,12 @@ const handleEvent = (state, effects, event) => {
     case "follow":
       effects.push({ type: "write-address" });
       return moveTo(state, effects, event.position);
+    case "follow-to-story":
+      effects.push({ type: "open-story", index: event.index, opening: { type: "follow", position: event.position } });
+      return;
+    case "history-to-story":
+      effects.push({ type: "open-story", index: event.index });
+      return;
     case "stage-plays":
       state.stage = { ...state.stage, isPlaying: event.isPlaying };
       return;

@@ -36,6 +36,7 @@ pub(crate) fn figure_css() -> String {
         include_str!("../../assets/real-cluster.css"),
         include_str!("../../assets/runbook.css"),
         include_str!("../../assets/small-frame.css"),
+        include_str!("../../assets/printed-slides.css"),
         include_str!("../../assets/embed-dialog.css"),
     ]
     .concat()
@@ -55,7 +56,6 @@ fn plan_css() -> String {
 pub(crate) fn figure_js() -> String {
     [
         include_str!("../../assets/copy.js"),
-        include_str!("../../assets/dial.js"),
         include_str!("../../assets/picture-keys.js"),
         include_str!("../../assets/your-release.js"),
         &player_script(),

@@ -20,9 +20,12 @@ const MODULES: &[&str] = &modules![
     "keys.js",
     "page.js",
     "parameters.js",
+    "talk.js",
     "address.js",
+    "dial.js",
     "terms.js",
     "layout.js",
+    "long-words.js",
     "procedure.js",
     "sections.js",
     "slide.js",
@@ -35,6 +38,7 @@ const MODULES: &[&str] = &modules![
     "lab.js",
     "notes.js",
     "keyboard.js",
+    "printing.js",
     "main.js",
 ];
 

@@ -19,7 +19,7 @@ use text::Lang;
 
 use crate::Files;
 use crate::assets::Assets;
-use crate::layout::context::PageContext;
+use crate::layout::context::{PageContext, TalkNeighbors};
 use crate::layout::document::html_document;
 use crate::layout::paths::{INCIDENTS, PLAN, embed_path, live_page, story_path, thumbnail_path};
 use crate::pages::incidents::incidents_document;
@@ -99,6 +99,7 @@ impl<'a> Pages<'a> {
             has_site: true,
             has_library,
             is_embedded: false,
+            neighbors: TalkNeighbors::default(),
         })
     }
 

@@ -1,7 +1,7 @@
-//! A story and the lab as one HTML file that fetches nothing: for a talk, or where there is no web
+//! Stories and the lab as one HTML file that fetches nothing: for a talk, or where there is no web
 //! host. `unpack-lab.js` opens the lab.
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use explore::dial::DialMarks;
@@ -25,18 +25,25 @@ const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
 /// The zlib compression level, on a scale up to 10.
 const COMPRESSION_LEVEL: u8 = 7;
 
-/// Builds a story's single file: its page with inline styles and scripts, and the compressed lab.
-/// `marks` are those of its dial. `address` is the public URL that its last slide shows.
+/// One story of a single file.
+pub struct TalkStory {
+    pub story: Story,
+    /// The marks of its dial, if it has one.
+    pub marks: Option<DialMarks>,
+}
+
+/// Builds the single file of a talk: the pages of its stories with inline styles and scripts, and
+/// the compressed lab. `address` is the public URL that its first and its last slide show.
 ///
 /// # Errors
-/// If the bundle is incomplete.
+/// If there is no story, or the bundle is incomplete.
 pub fn single_file(
-    story: &Story,
-    marks: Option<DialMarks>,
+    stories: &[TalkStory],
     lang: Lang,
     bundle: &Bundle,
     address: Option<&str>,
 ) -> Result<String> {
+    ensure!(!stories.is_empty(), "a talk needs a story");
     let assets = Assets::from_bundle(bundle)?;
     let styles = figure_css();
     let script = figure_js();
@@ -62,8 +69,11 @@ pub fn single_file(
          <script>{FRAMED_JS}</script></body>",
         packed_lab(&assets)
     );
-    let results = StoryResults::new(story, marks);
-    Ok(story::single_file_document(story, &results, lang, &assets, address)
+    let with_results: Vec<_> = stories
+        .iter()
+        .map(|TalkStory { story, marks }| (story, StoryResults::new(story, marks.clone())))
+        .collect();
+    Ok(story::single_file_document(&with_results, lang, &assets, address)
         .replacen("</head>", &head, 1)
         .replacen("</body>", &end, 1))
 }

@@ -24,6 +24,15 @@ pub(crate) struct PageContext<'a> {
     pub(crate) has_library: bool,
     /// Whether the story is shown alone, in an iframe of another site.
     pub(crate) is_embedded: bool,
+    /// The other stories of the same single file.
+    pub(crate) neighbors: TalkNeighbors,
+}
+
+/// Whether a talk has stories before and after this one. The default is a story on its own.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct TalkNeighbors {
+    pub(crate) has_previous: bool,
+    pub(crate) has_next: bool,
 }
 
 impl PageContext<'_> {

@@ -17,7 +17,7 @@ use figure::page_parts::header::language_folder;
 use text::Lang;
 
 use crate::assets::Assets;
-use crate::layout::context::PageContext;
+use crate::layout::context::{PageContext, TalkNeighbors};
 use crate::{Bundle, Files};
 use figures::Figures;
 use sources::ManualSources;
@@ -53,6 +53,7 @@ pub(crate) fn pages(
         has_site: true,
         has_library,
         is_embedded: false,
+        neighbors: TalkNeighbors::default(),
     });
     let sources = ManualSources::from_bundle(bundle)?;
     let figures = Figures::new();

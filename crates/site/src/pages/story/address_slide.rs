@@ -1,27 +1,50 @@
-//! The last slide of a talk: the story's public address and its QR code, for the audience to take
-//! home. The code is drawn when the page is built, so no page downloads an encoder.
+//! A talk's public address and its QR code: on the first slide for the audience to follow along, and
+//! as the last slide to take home. The code is drawn when the page is built, so no page downloads an
+//! encoder.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use qrcode::QrCode;
 use qrcode::render::svg;
 use scenario::Scenario;
+use text::Lang;
 use yew::{Html, html};
 
 use crate::layout::context::PageContext;
 
-/// The slide, or nothing if the address of the story is unknown.
+/// The side of the first slide. Nothing if the address is unknown, or the talk has begun earlier.
+pub(super) fn opening_address(story: &Scenario, place: PageContext<'_>) -> Html {
+    if let Some(address) = place.story_address(story)
+        && !place.neighbors.has_previous
+    {
+        return html! { <div class="opening-address">{ code_and_link(address, place.lang) }</div> };
+    }
+    Html::default()
+}
+
+/// The last slide. Nothing if the address is unknown, or the talk goes on with another story.
 pub(super) fn address_slide(story: &Scenario, place: PageContext<'_>) -> Html {
-    let Some(address) = place.story_address(story) else { return Html::default() };
-    let lang = place.lang;
+    if let Some(address) = place.story_address(story)
+        && !place.neighbors.has_next
+    {
+        return html! {
+            <div class="closing-address">
+                <h2>{ place.lang.text("closing-address") }</h2>
+                { code_and_link(address, place.lang) }
+            </div>
+        };
+    }
+    Html::default()
+}
+
+fn code_and_link(address: String, lang: Lang) -> Html {
     html! {
-        <div class="closing-address">
-            <h2>{ lang.text("closing-address") }</h2>
+        <>
             if let Some(src) = qr_code(&address) {
                 <img {src} alt={lang.text("closing-qr-code")} />
             }
             <a href={address.clone()} target="_blank">{ address }</a>
-        </div>
+        </>
     }
 }
 

@@ -1,8 +1,8 @@
 //! The section "When does it happen?": a slider over the values of a story's dial, the marks of
 //! each value, and the pictures that follow the slider.
 //!
-//! The marks are in the page. The pictures are in a file of their own, which `dial.js` loads when
-//! the section comes near.
+//! The marks are in the page. The pictures are in a file of their own, which `player/dial.js` loads
+//! when the section comes near.
 
 use std::rc::Rc;
 

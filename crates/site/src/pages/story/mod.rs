@@ -23,7 +23,7 @@ use yew::{Html, html};
 
 use crate::assets::Assets;
 use crate::layout;
-use crate::layout::context::PageContext;
+use crate::layout::context::{PageContext, TalkNeighbors};
 use crate::layout::document::html_document;
 use crate::layout::glossary;
 use crate::results::sides;
@@ -147,16 +147,18 @@ pub(crate) fn title_and_description(story: &Story, lang: Lang) -> [&str; 2] {
     [story.title.get(lang), story.opening.get(lang)]
 }
 
-/// A single-file story page. The caller inlines its styles and scripts. `address` is where the
-/// audience finds the story, if known.
+/// The page of a single file, which tells these stories one after the other. The caller inlines its
+/// styles and scripts. `address` is where the audience finds the talk, if known.
+///
+/// The first story is the page's content. The others are templates, which `player/talk.js` puts in
+/// its place, so that their elements can have the same IDs.
 pub(crate) fn single_file_document(
-    story: &Story,
-    results: &StoryResults,
+    stories: &[(&Story, StoryResults)],
     lang: Lang,
     assets: &Assets,
     address: Option<&str>,
 ) -> String {
-    let place = PageContext {
+    let place_of = |index: usize| PageContext {
         lang,
         assets,
         root: "",
@@ -164,8 +166,28 @@ pub(crate) fn single_file_document(
         has_site: false,
         has_library: false,
         is_embedded: false,
+        neighbors: TalkNeighbors { has_previous: index > 0, has_next: index + 1 < stories.len() },
     };
-    let body = standalone_content(story, &render_steps(story, place), results, place);
-    let sides = sides::sides_json(&story.scenario, &results.comparison);
-    html_document(place, title_and_description(story, lang), "", Some(&sides), body)
+    let content = |index: usize| {
+        let (story, results) = &stories[index];
+        let place = place_of(index);
+        standalone_content(story, &render_steps(story, place), results, place)
+    };
+    let sides = |index: usize| {
+        let (story, results) = &stories[index];
+        sides::sides_json(&story.scenario, &results.comparison)
+    };
+
+    let body = html! {
+        <>
+            { content(0) }
+            { for (1..stories.len()).map(|index| html! {
+                <template class="later-story" data-sides={sides(index)}>
+                    { content(index) }
+                </template>
+            }) }
+        </>
+    };
+    let (first, _) = stories[0];
+    html_document(place_of(0), title_and_description(first, lang), "", Some(&sides(0)), body)
 }

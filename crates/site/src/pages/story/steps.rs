@@ -13,6 +13,7 @@ use text::{Lang, text};
 use view::words::cost;
 use yew::{Html, classes, html};
 
+use super::address_slide::opening_address;
 use super::closing_slides::closing_slides;
 use super::{introduction, procedure, real_cluster, small_frame};
 use crate::layout::context::PageContext;
@@ -104,7 +105,7 @@ pub(super) fn steps(
                 </div>
             }
             // The controls come first, so that Tab reaches them before the parts of the picture.
-            { controls(story, lang) }
+            { controls(story, place) }
             <div class="moments">
                 { for sections.iter().zip(1..).map(|(section, number)| html! {
                     <div class={classes!("step", (number == 1).then_some("now"))}
@@ -123,6 +124,7 @@ pub(super) fn steps(
                     <p>{ place.glossary().link_text_with_code(opening) }</p>
                 </div>
             }
+            { opening_address(&story.scenario, place) }
             { closing_slides(story, comparison, place) }
             <div class="detour" hidden=true data-title={lang.text("figure-live-cluster")}
                 data-loading={lang.text("figure-live-loading")}
@@ -164,18 +166,20 @@ fn frame_notes(story: &Story, place: PageContext<'_>) -> Html {
 
 /// The navigation of the slide show: next, back, replay, a link per step, and full screen. The
 /// filled button comes first, as on the tour, so that its place is the same in every story.
-fn controls(story: &Story, lang: Lang) -> Html {
+fn controls(story: &Story, place: PageContext<'_>) -> Html {
+    let lang = place.lang;
     let count = story.steps.len();
     let usual_label = lang.text(if story.is_comparison() { "figure-begin" } else { "figure-next" });
     let first_label =
         introduction::action(story, 1, lang).unwrap_or_else(|| usual_label.to_owned());
     let tour_label = story.scenario.is_introduction().then(|| lang.text("basics-tour"));
+    let onward_label = place.neighbors.has_next.then(|| lang.text("figure-next-story"));
     html! {
         <nav class="steps" aria-label={lang.text("figure-steps")}>
             <button type="button" class="go" data-begin={lang.text("figure-begin")}
                 data-next={lang.text("figure-next")} data-summary={lang.text("site-what-helps")}
                 data-dial={lang.text("dial-heading")} data-tour={tour_label}
-                data-skip={lang.text("tour-skip")}>
+                data-skip={lang.text("tour-skip")} data-onward={onward_label}>
                 { first_label }
             </button>
             <button type="button" class="back" disabled=true>{ lang.text("figure-back") }</button>

@@ -1,19 +1,53 @@
 // A story's dial: the marks, the pictures and the link follow its slider. The pictures come from one
-// file, which is loaded when the section comes near. The player moves the section into the story while
+// file, which is loaded when the section comes near. slide.js moves the section into the story while
 // it is a slide, and then also moves the slider. Whatever moves it sends the event `input`.
-"use strict";
-addEventListener("DOMContentLoaded", () => {
-  /** The pictures are loaded when their place is this far below the window. */
-  const NEAR = "150px";
-  /** After this long, a download that has stalled counts as failed, and can be tried again. */
-  const MAX_LOADING_MS = 30_000;
-  const dial = document.getElementById("dial");
-  const slider = dial?.querySelector("input");
-  const link = dial?.querySelector(".dial-play");
-  const place = dial?.querySelector(".dial-pictures");
-  const failure = dial?.querySelector("[role=alert]");
-  if (!(dial?.dataset.dialSrc && slider && place && link instanceof HTMLAnchorElement && failure instanceof HTMLElement)) return;
-  const source = dial.dataset.dialSrc;
+import { findOne } from "./page.js";
+/** @import { Page } from "./page.js" */
+
+/** The pictures are loaded when their place is this far below the window. */
+const NEAR = "150px";
+/** After this long, a download that has stalled counts as failed, and can be tried again. */
+const MAX_LOADING_MS = 30_000;
+
+/**
+ * The text of the file with a dial's pictures. Empty if it cannot be loaded.
+ * @type {(dial: HTMLElement) => Promise<string>}
+ */
+export const fetchDialPictures = async (dial) => {
+  try {
+    const response = await fetch(dial.dataset.dialSrc ?? "", { signal: AbortSignal.timeout(MAX_LOADING_MS) });
+    return await response.text();
+  } catch {
+    return "";
+  }
+};
+
+/**
+ * For each value, the group with its pictures.
+ * @type {(file: string) => Element[]}
+ */
+export const parseDialPictures = (file) => [...new DOMParser().parseFromString(file, "text/html").querySelectorAll("[data-run]")];
+
+/** @type {(dial: HTMLElement, group: Element | undefined) => void} */
+export const drawDialPictures = (dial, group) => {
+  for (const box of dial.querySelectorAll("div[data-box]")) {
+    const picture = group?.querySelector(`[data-box=${box.getAttribute("data-box")}] > svg`);
+    if (picture) box.replaceChildren(picture.cloneNode(true));
+  }
+};
+
+/**
+ * Tells the style sheet how many stops the slider has.
+ * @type {(dial: HTMLElement, slider: HTMLInputElement) => void}
+ */
+export const sizeSlider = (dial, slider) => dial.style.setProperty("--values", `${Number(slider.max) + 1}`);
+
+/** @type {(page: Page) => void} */
+export const connectDial = ({ dial, slider }) => {
+  if (!dial || !slider) return;
+  const link = findOne(dial, ".dial-play", HTMLAnchorElement);
+  const place = findOne(dial, ".dial-pictures", HTMLElement);
+  const failure = findOne(dial, "[role=alert]", HTMLElement);
   /** The row of the values, and that of each release. A row's first cell is its heading. */
   const rows = [...dial.querySelectorAll(".dial-values, .dial-runs")].map((row) => [...row.children]);
   const story = { value: slider.defaultValue, address: link.href };
@@ -27,23 +61,14 @@ addEventListener("DOMContentLoaded", () => {
     const isStory = slider.value === story.value && story.address !== "";
     link.hidden = !group && !isStory;
     link.href = isStory ? story.address : `${dial.dataset.lab}${group?.getAttribute("data-run") ?? ""}`;
-    for (const box of dial.querySelectorAll("div[data-box]")) {
-      const picture = group?.querySelector(`[data-box=${box.getAttribute("data-box")}] > svg`);
-      if (picture) box.replaceChildren(picture.cloneNode(true));
-    }
+    drawDialPictures(dial, group);
   };
 
   const loadPictures = async () => {
     if (groups || dial.hasAttribute("data-busy")) return;
     dial.toggleAttribute("data-busy", true);
-    try {
-      const response = await fetch(source, { signal: AbortSignal.timeout(MAX_LOADING_MS) });
-      const file = new DOMParser().parseFromString(await response.text(), "text/html");
-      const found = [...file.querySelectorAll("[data-run]")];
-      if (found.length === Number(slider.max) + 1) groups = found;
-    } catch {
-      // The reader is told below, as for a file that is not the dial's.
-    }
+    const found = parseDialPictures(await fetchDialPictures(dial));
+    if (found.length === Number(slider.max) + 1) groups = found;
     failure.hidden = groups !== null;
     dial.removeAttribute("data-busy");
     showPictures();
@@ -73,7 +98,7 @@ addEventListener("DOMContentLoaded", () => {
       });
     });
   }
-  dial.style.setProperty("--values", `${Number(slider.max) + 1}`);
+  sizeSlider(dial, slider);
   showMarks();
   new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && loadPictures(), { rootMargin: NEAR }).observe(place);
-});
+};
