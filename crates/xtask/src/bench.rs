@@ -35,7 +35,7 @@ struct Budget {
 /// How often each measurement is taken. The table shows the median.
 const RUNS: usize = 3;
 
-const BUDGETS: [Budget; 74] = [
+const BUDGETS: &[Budget] = &[
     Budget { row: sizes::FRONT, description: "until the first picture, brotli", limit: "100 KB" },
     Budget {
         row: sizes::INTRODUCTION,
@@ -122,6 +122,8 @@ const BUDGETS: [Budget; 74] = [
     Budget { row: "class-40", description: "the same for 40 students", limit: "" },
     Budget { row: "scorm", description: "scorm, the built-in course", limit: "8000 KB" },
     Budget { row: "scorm-300", description: "the same for 300 own lessons", limit: "8000 KB" },
+    Budget { row: "talk-2", description: "figure, a talk of two stories", limit: "" },
+    Budget { row: "talk-all", description: "the same with all library stories", limit: "" },
     Budget { row: "branch-seen", description: "branching: something to see", limit: "" },
     Budget { row: "branch-replayed", description: "branching: replayed", limit: "" },
     Budget { row: "story-edit", description: "an edit of a story of ten steps", limit: "500 ms" },
@@ -211,7 +213,7 @@ pub(crate) fn run(workspace: &Workspace) -> Result<()> {
     measured.insert("live".to_owned(), sizes::until_live(workspace)?);
 
     println!("\n{:<44}{:<20}measured", "what", "budget");
-    for Budget { row, description: what, limit } in &BUDGETS {
+    for Budget { row, description: what, limit } in BUDGETS {
         let measured = measured.get(*row).map_or("not measured", String::as_str);
         println!("{what:<44}{limit:<20}{measured}");
     }
@@ -235,6 +237,7 @@ fn measure_native(workspace: &Workspace) -> Result<BTreeMap<String, String>> {
 
     let mut measured = medians(|| Ok(format!("serve\t{}", measure_serve_startup(workspace)?)))?;
     measured.extend(medians(|| measure_scorm(workspace))?);
+    measured.extend(medians(|| measure_talks(workspace))?);
     measured.extend(medians(|| measure_list(workspace))?);
     measured.extend(medians(|| measure_precheck(workspace))?);
     for (_, example) in examples {
@@ -266,6 +269,29 @@ fn measure_scorm(workspace: &Workspace) -> Result<String> {
         run_bench(command.arg("--out").arg(&zip))?;
         let seconds = stopwatch.elapsed().as_secs_f64();
         rows += &format!("{row}\t{seconds:.2} s, {} KB\n", fs::metadata(&zip)?.len() / 1_000);
+    }
+    Ok(rows)
+}
+
+/// The rows for `regionscope figure --single-file`, with two stories and with the whole library.
+fn measure_talks(workspace: &Workspace) -> Result<String> {
+    let mut all_stories = vec!["basics".to_owned()];
+    for entry in fs::read_dir(workspace.root().join("crates/scenario/incidents"))? {
+        let path = entry?.path();
+        all_stories.extend(path.file_stem().map(|id| id.to_string_lossy().into_owned()));
+    }
+    let two_stories = vec!["basics".to_owned(), "tikv-18440".to_owned()];
+
+    let folder = tempfile::tempdir()?;
+    let mut rows = String::new();
+    for (row, stories) in [("talk-2", two_stories), ("talk-all", all_stories)] {
+        let file = folder.path().join(format!("{row}.html"));
+        let mut command = workspace.command(workspace.target().join("release/regionscope"));
+        command.arg("figure").args(stories).arg("--single-file");
+        let stopwatch = Stopwatch::start();
+        run_bench(command.arg("--out").arg(&file))?;
+        let seconds = stopwatch.elapsed().as_secs_f64();
+        rows += &format!("{row}\t{seconds:.2} s, {} KB\n", fs::metadata(&file)?.len() / 1_000);
     }
     Ok(rows)
 }
