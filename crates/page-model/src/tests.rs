@@ -150,7 +150,7 @@ fn what_helps_is_looked_for_while_the_run_stands() {
     type_line(&mut model, "precheck tpcc.item");
     let last =
         |model: &Model| model.choices.console.entries.last().expect("it was answered").text.clone();
-    assert_eq!(last(&model), "Looking for a fix in a copy of this cluster…");
+    assert_eq!(last(&model), "Trying repairs in a separate simulation…");
     while model.wants_frames() {
         frame(&mut model);
     }

@@ -1,11 +1,11 @@
 ### The five stages of a TiFlash replica
 
 stages-title = TiFlash replicas of { $tables }
-stage-request = TiDB asks for replicas
-stage-rule = PD gets the rule
+stage-request = TiDB requests the replicas
+stage-rule = PD gets a placement rule
 stage-learners = PD adds learners
 stage-data = The learners copy the data
-stage-available = TiDB marks it available
+stage-available = TiDB marks the replica available
 
 stage-state-done = done
 stage-state-under-way = under way
@@ -26,8 +26,8 @@ stage-because = { $position }: { $cause }
 stage-held-by-check = the health check fails
 stage-held-by-rules-off = placement rules are turned off
 stage-held-by-no-rule = the placement rule is missing
-stage-held-by-overridden = another rule overrides TiDB's
-stage-held-by-fewer = the rule asks for fewer replicas
+stage-held-by-overridden = another placement rule overrides TiDB's
+stage-held-by-fewer = the placement rule asks for fewer replicas
 stage-held-by-pd-silent = PD does not answer
 stage-held-by-recovery = unsafe recovery is running
 stage-held-by-halted = scheduling is halted
@@ -41,8 +41,8 @@ stage-held-by-frozen = { $count ->
    *[other] { $stores } are frozen
 }
 stage-held-by-not-applying = { $count ->
-    [one] { $stores } applies no log entries
-   *[other] { $stores } apply no log entries
+    [one] { $stores } is not applying its Raft log
+   *[other] { $stores } are not applying their Raft logs
 }
 stage-held-by-cut-from-pd = { $count ->
     [one] { $stores } is cut off from PD
@@ -61,9 +61,9 @@ stage-held-by-low-space = { $count ->
     [one] { $stores } is low on space
    *[other] { $stores } are low on space
 }
-stage-held-by-labels = no other TiFlash store fits the rule
+stage-held-by-labels = no other TiFlash store matches the placement rule
 stage-held-by-no-majority = a Region has lost its majority
-stage-held-by-earlier-move = a TiKV replica is moved first
+stage-held-by-earlier-move = PD has to move a TiKV replica first
 stage-held-by-dead = { $count ->
     [one] { $stores } has dead learners
    *[other] { $stores } have dead learners
@@ -72,14 +72,14 @@ stage-held-by-cut-off = { $count ->
     [one] { $stores } is cut off from TiKV
    *[other] { $stores } are cut off from TiKV
 }
-stage-held-by-dropped = the messages with the data for { $stores } are dropped
+stage-held-by-dropped = the messages that carry the data to { $stores } are dropped
 stage-held-by-no-data = no learner has caught up for ten minutes
 stage-held-by-no-progress = nothing has advanced for ten minutes
 stage-held-by-ddl = `AVAILABLE` has stayed 0 for ten minutes. An open transaction may block the DDL job that sets it, or TiDB’s DDL owner may not reach TiFlash
 
 ## The narrator's headline for each stage
 
-stuck-request = TiDB holds back the change for { $tables }: { $cause }
+stuck-request = TiDB delays the TiFlash change for { $tables }: { $cause }
 stuck-rule = PD builds no TiFlash replica of { $tables }: { $cause }
 stuck-learners = PD adds too few learners for { $tables }: { $cause }
 stuck-data = learners of { $tables } get no data: { $cause }
@@ -91,11 +91,11 @@ stuck-available = TiDB cannot confirm the replica of { $tables }: { $cause }
 
 ## The sentence below that headline
 
-stuck-rule-decides = TiDB writes a rule when a table's number of TiFlash replicas changes. PD follows only its rules, whatever the table asks for.
+stuck-rule-decides = When you change a table's number of TiFlash replicas, TiDB writes a placement rule. PD follows only the placement rules, not the table's setting.
 stuck-request-waits = The change of the TiFlash replicas waits until the table passes its health check.
-stuck-needs-store = A TiFlash replica is a learner in each Region. PD adds one through the Region's leader, on a store that reports to it and fits the rule.
-stuck-needs-data = A learner gets its data from the Region's leader, on TiKV. PD replaces it only when its store is Down or leaving.
-stuck-needs-count = TiDB, the SQL server, asks every TiFlash store for the progress. It uses the replica only once all have answered.
+stuck-needs-store = A TiFlash replica consists of one learner in each Region. PD asks the Region's leader to add the learner. It needs a store that reports to PD and matches the placement rule.
+stuck-needs-data = A learner gets its data from the Region's leader, on TiKV. PD replaces a learner only when its store is Down or being scaled in.
+stuck-needs-count = TiDB, the SQL server, asks every TiFlash store for its progress. TiDB uses the replica only after all stores have answered.
 
 ## The reasons against a change of TiFlash replicas, for `precheck`
 
@@ -104,6 +104,6 @@ precheck-not-now = The TiFlash replicas of { $table } should not be changed now:
    *[other] { $count } findings
 }
 objection-setting = A change would never finish: { $setting }
-objection-outage = TiDB may be unable to record a change, because these Regions take no writes: { $regions }
+objection-outage = TiDB may be unable to record a change, because these Regions cannot be written: { $regions }
 objection-shared-addresses = New replicas may never get their data, because these stores share addresses: { $stores }
 objection-policy = This release of TiDB may refuse TiFlash replicas of a table with a placement policy (tidb#37171)

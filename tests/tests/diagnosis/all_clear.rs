@@ -183,16 +183,16 @@ fn a_silent_store_is_shown_with_the_last_error_of_its_log() {
 #[test]
 fn a_store_that_found_no_data_is_not_promised_to_lose_nothing() {
     let stopped = "stop store 1,2; wait 1m";
-    assert_says(&Situation::after(THREE, stopped), ", and nothing is lost");
+    assert_says(&Situation::after(THREE, stopped), ", and no data is lost");
 
     let empty = Situation::after(THREE, &format!("{stopped}; lose disk of 2"));
     let refusal = line("FATAL", "a.rs", "duplicated store address, already registered by id:2 ");
     let empty = empty.with("a.log", &refusal);
-    assert_says(&empty, "TiKV 2 (tikv-2:20160) was started, and found no data");
-    assert!(!empty.printed().contains(", and nothing is lost"));
+    assert_says(&empty, "TiKV 2 (tikv-2:20160) started with an empty data");
+    assert!(!empty.printed().contains(", and no data is lost"));
 
     let plan = advice::headline(&exam::report(&operator::read(&empty.files)));
-    assert!(plan.is_some_and(|line| line.contains("Only if its data directory")));
+    assert!(plan.is_some_and(|line| line.contains("only if you can restore that directory")));
 }
 
 #[test]
@@ -259,7 +259,7 @@ fn an_empty_list_of_regions_is_an_outage_only_if_the_stores_have_none() {
         "status":{"region_count":0}}]}"#;
     let rebuilt = filtered.without("store.json").with("store.json", store).masked();
     assert_says(&rebuilt, "Unavailable: no data can be read or written");
-    assert_says(&rebuilt, "[pd-no-regions] PD knows no Region");
+    assert_says(&rebuilt, "[pd-no-regions] PD has no record of any Region");
     assert!(!rebuilt.printed().contains("pd-ctl region"));
 }
 
@@ -286,7 +286,7 @@ fn a_list_of_tiflash_replicas_without_a_closing_line_may_lack_rows() {
     }
 
     assert_eq!(with(&csv).health(), Health::Healthy);
-    assert!(with(&csv).short().contains("further rows of `tiflash_replica`"));
+    assert!(with(&csv).short().contains("whether `tiflash_replica` has more rows"));
     let header = csv.split_inclusive('\n').next().expect("it has a header");
     assert!(!with(header).printed().contains(Code::LeftoverRule.name()));
 }

@@ -107,7 +107,7 @@ fn usual_spellings_get_an_answer() {
     let in_pod = Situation::after(FIVE, "wait 1s").edit("tikv-1:20160", pod);
     in_pod.answers("kubectl delete pod basic-tikv-0 -n db", Safe, "TiKV 1");
     let lost = Situation::after(FIVE, "stop store 1,2; wait 1m");
-    lost.answers("pd-ctl unsafe remove-failed-stores 1,2", Unknown, "gives up data for good");
+    lost.answers("pd-ctl unsafe remove-failed-stores 1,2", Unknown, "permanently discards data");
 }
 
 #[test]
@@ -141,7 +141,7 @@ fn a_tombstone_that_still_has_members_is_found_by_its_address() {
     let recover = "load all 1/s; stop store 1,2; wait 30s; pd-ctl unsafe remove-failed-stores 1,2";
     Situation::after(setup, &format!("{recover}; wait 12m"))
         .answers("tiup cluster stop prod -N tikv-1:20160", Safe, "TiKV 1")
-        .answers("pd-ctl store remove-tombstone", Unsafe, "still have members");
+        .answers("pd-ctl store remove-tombstone", Unsafe, "still list members");
 }
 
 /// The answer about a command in one of the reported cases, and its first reason.
@@ -185,7 +185,7 @@ fn a_tiflash_replica_that_may_not_fit_is_not_safe() {
     let (safety, reason) = reported("table-too-big", add);
     assert!(safety == Unknown && reason.contains("up to 30 GiB"), "{reason}");
     let add = "ALTER TABLE shop.items SET TIFLASH REPLICA 2";
-    Situation::after(FIVE, "wait 1s").answers(add, Safe, "members are healthy");
+    Situation::after(FIVE, "wait 1s").answers(add, Safe, "replicas are healthy");
 }
 
 #[test]
@@ -199,8 +199,8 @@ fn the_address_of_pd_is_compared_with_its_members() {
         "curl -X DELETE http://HOST:2379/pd/api/v1/store/4",
     ] {
         named
-            .answers(&form.replace("HOST", "pd-2"), Safe, "finds a place")
-            .answers(&form.replace("HOST", "127.0.0.1"), Safe, "finds a place")
+            .answers(&form.replace("HOST", "pd-2"), Safe, "can find another store")
+            .answers(&form.replace("HOST", "127.0.0.1"), Safe, "can find another store")
             .answers(&form.replace("HOST", "10.9.9.9"), Unknown, "the PD at 10.9.9.9:2379")
             .answers(&form.replace("HOST:2379", "localhost:12379"), Unknown, "localhost:12379");
     }
@@ -210,7 +210,7 @@ fn the_address_of_pd_is_compared_with_its_members() {
 fn a_prompt_before_the_command_is_ignored() {
     let named = Situation::after(FIVE, "wait 1s").with("nodes", "Cluster name: prod");
     named
-        .answers("[tidb@host ~]$ pd-ctl store delete 4", Safe, "finds a place")
+        .answers("[tidb@host ~]$ pd-ctl store delete 4", Safe, "can find another store")
         .answers("sh-4.2# restart host tikv-1", Safe, "keeps a majority")
         .answers("/ # tiup cluster reload test -R tikv", Unknown, "from the cluster prod")
         .answers("MySQL [(none)]> ALTER TABLE shop.items SET TIFLASH REPLICA 1;", Safe, "healthy");
@@ -237,11 +237,11 @@ fn a_deletion_that_pd_refuses_is_not_safe() {
     let small = || Situation::after("store 1 tikv\nstore 6,7,8 tiflash", "wait 1s");
     let two = "tiup cluster scale-in prod -N tiflash-6:9000,tiflash-7:9000";
     small()
-        .answers("tiup cluster scale-in prod -N tiflash-6:9000", Safe, "finds a place")
+        .answers("tiup cluster scale-in prod -N tiflash-6:9000", Safe, "can find another store")
         .answers("tiup cluster scale-in prod -N tiflash-6:3930", Unsafe, "no node with the ID")
         .answers(&format!("{two} --force"), Unsafe, "PD refuses to delete TiFlash 7");
     small().without("config.json").answers(two, Unknown, "pd-ctl config show");
-    small().with_version("5.4.3").answers(two, Safe, "finds a place");
+    small().with_version("5.4.3").answers(two, Safe, "can find another store");
     assert_fails(small(), two, Unsafe, "would be 2, and `max-replicas` is 3");
 
     let delete = "pd-ctl store delete 4";
@@ -288,7 +288,7 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
 
     // The restart of a silent node only starts it, so whether TiUP reaches it is not checked.
     let restart = "tiup cluster restart prod -N tikv-5:20160";
-    Situation::after(FIVE, cut).answers(restart, Safe, "only if no `tikv-ctl` repair");
+    Situation::after(FIVE, cut).answers(restart, Safe, "only if nobody has removed");
 }
 
 #[test]
@@ -371,7 +371,7 @@ fn a_dead_store_is_not_removed_while_pd_knows_no_other_leader_of_its_regions() {
 
     let stuck = Situation::after(setup, "stop store 1; wait 40m").without(name).with(name, regions);
 
-    stuck.answers("tiup cluster scale-in prod -N tikv-1:20160 --force", Unknown, "living leader");
+    stuck.answers("tiup cluster scale-in prod -N tikv-1:20160 --force", Unknown, "running leader");
 }
 
 #[test]
@@ -411,7 +411,7 @@ fn a_recovery_has_to_name_every_silent_store() {
         .answers(&recover("1,2"), Unsafe, "no heartbeats: TiFlash 6")
         .answers(&recover("--auto-detect"), Unsafe, "no heartbeats: TiKV 1")
         .answers(&recover("1,2,6,99"), Unsafe, "no record of these stores: 99")
-        .answers(&recover("1,2,6"), Unknown, "gives up data for good");
+        .answers(&recover("1,2,6"), Unknown, "permanently discards data");
 
     type_line(&mut lost.run, &recover("1,6"));
     type_line(&mut lost.run, "wait 11m");
@@ -454,7 +454,7 @@ fn a_start_is_advised_for_a_crashed_node_but_not_for_a_given_up_one() {
     given_up.answers(
         "tiup cluster reload prod --skip-restart",
         Unknown,
-        "unless one of their stores was given up",
+        "unless one of their stores was removed by unsafe recovery or marked as destroyed",
     );
 }
 
@@ -547,7 +547,7 @@ fn a_recovery_has_to_name_the_removed_stores_that_still_have_voters() {
     destroyed.answers(&recover("1"), Unsafe, "marked as destroyed: TiKV 2").answers(
         &recover("1,2"),
         Unknown,
-        "gives up data for good",
+        "permanently discards data",
     );
     // PD takes the Region for healthy, and finishes without repairing it.
     type_line(&mut destroyed.run, &recover("1"));
@@ -583,7 +583,7 @@ fn a_store_that_may_have_the_last_copy_is_to_be_started_and_not_deleted() {
 
         let first = &verdict.reasons[0].text;
         assert_eq!(verdict.safety, Unsafe);
-        assert!(first.contains("last copy") && first.contains("start TiKV 2"), "{verdict:#?}");
+        assert!(first.contains("last replica") && first.contains("start TiKV 2"), "{verdict:#?}");
         assert!(verdict.reasons.iter().all(|reason| !reason.text.contains("wait until")));
     }
 }

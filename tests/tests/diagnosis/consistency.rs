@@ -18,7 +18,7 @@ fn stores_that_a_new_leader_has_not_heard_are_not_said_to_run() {
     assert!(!report.contains("network-fault"), "{report}");
 
     let report = short(&operator::read(&texts("tiup/machine-lost")));
-    assert!(!report.contains("not given") && !report.contains("node-down"), "{report}");
+    assert!(!report.contains("not given") && !report.contains("do not include") && !report.contains("node-down"), "{report}");
 }
 
 #[test]
@@ -78,7 +78,7 @@ mod slow {
         let facts = diagnosis::facts::from_snapshot(snapshot);
         for finding in exam::report(snapshot).findings {
             let mut states = finding.stores.iter().map(|id| facts.is_running(*id));
-            if finding.meaning.contains("the store runs") {
+            if finding.meaning.contains("The target store is running") {
                 assert!(states.all(|runs| runs == Some(true)), "{text}");
             } else if finding.code == Code::StoreDown {
                 assert!(states.all(|runs| runs == Some(false)), "{text}");
@@ -97,7 +97,7 @@ mod slow {
             let mut stores = snapshot.stores.values();
             assert!(stores.any(|store| store.status == Some(StoreStatus::Tombstone)), "{text}");
             assert!(
-                !text.contains("scale the node in") && !text.contains("node-to-prune"),
+                !text.contains("scale in the node") && !text.contains("node-to-prune"),
                 "{text}"
             );
         }

@@ -270,7 +270,7 @@ fn new_location_labels_are_a_change() {
     sound().answers(statement, Safety::Safe, "changes nothing").answers(
         &format!("{statement} LOCATION LABELS \"zone\""),
         Safety::Safe,
-        "members are healthy",
+        "replicas are healthy",
     );
 }
 

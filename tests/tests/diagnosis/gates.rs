@@ -174,7 +174,7 @@ fn the_report_folds_an_irreversible_cure_and_the_other_outputs_keep_it() {
         joined(lines::plan(&report)),
         json::diagnosis(&report).to_string(),
     ];
-    assert!(outputs[1].starts_with("Start store 1 or store 2, and nothing is lost"));
+    assert!(outputs[1].starts_with("Start store 1 or store 2, and no data is lost"));
     for command in ["remove-failed-stores 1,2", "cluster scale-in"] {
         assert!(!text.contains(command), "{text}");
         assert!(outputs.iter().all(|output| output.contains(command)), "{command}");
@@ -189,7 +189,7 @@ fn an_only_cure_is_folded_too() {
     let unstarted = r#"[{"member_id": 7, "client_urls": null, "health": false}]"#;
     let text = Situation::after(FIVE, "wait 1s").with("member.json", unstarted).printed();
 
-    assert!(text.contains("`--cure pd-member-down:1` prints its steps"), "{text}");
+    assert!(text.contains("`--cure pd-member-down:1` prints the steps"), "{text}");
     assert!(!text.contains("member delete"), "{text}");
 }
 
@@ -230,7 +230,7 @@ fn no_question_lies_between_the_gate_and_the_stop() {
     let script = script.replace("tiup cluster disable", "false");
 
     // Only the question before the gate is answered with yes.
-    let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("still silent"));
+    let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("still send no heartbeats"));
 
     assert!(ended.output.contains("The command has failed"), "{}", ended.output);
     assert!(ended.output.contains("Stopped cluster"), "{}", ended.output);
@@ -287,7 +287,7 @@ fn every_other_tombstone_stays_stopped_when_one_is_let_back_in() {
 
     assert_in_order(
         steps,
-        &["stop CLUSTER_NAME -N old:", "that the files lack", "remove-tombstone"],
+        &["stop CLUSTER_NAME -N old:", "that the files list all of PD’s Tombstone stores", "remove-tombstone"],
     );
 }
 

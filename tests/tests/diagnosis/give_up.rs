@@ -233,9 +233,9 @@ fn an_interrupted_offline_repair_is_continued() {
     assert_eq!(operator::follow(&mut run, &deletions), Ok(()));
     type_all(&mut run, "wait 40s");
     let text = diagnosis_text(&mut run);
-    assert!(text.contains("`--cure no-majority:1` prints its steps"), "{text}");
+    assert!(text.contains("`--cure no-majority:1` prints the steps"), "{text}");
     assert!(
-        text.contains("this cure does what remains") && !text.contains("still has its"),
+        text.contains("this repair finishes it") && !text.contains("still has its"),
         "{text}"
     );
 }

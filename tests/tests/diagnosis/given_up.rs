@@ -57,7 +57,7 @@ fn prune_is_the_safe_end_of_an_ordinary_scale_in() {
     let fixed = || scaled_in().with_version("8.5.8");
     fixed().answers(PRUNE, Unknown, "cluster display").answers(ERASE, Unknown, "cluster display");
     let cut = fixed().with_display("").without_lines("display.txt", "Nodes: [");
-    cut.answers(PRUNE, Unknown, "below the table");
+    cut.answers(PRUNE, Unknown, "below its table");
 
     let shown = fixed().with_display("--versions");
     shown.answers(PRUNE, Safe, "tiflash-6:9000, tikv-1:20160").answers(
@@ -90,7 +90,7 @@ fn every_way_to_start_a_given_up_store_is_unsafe() {
             "tiup cluster reload prod -N tikv-1:20160",
             "ssh tikv-1 sudo reboot",
         ] {
-            situation.answers(command, Unsafe, "given up");
+            situation.answers(command, Unsafe, "removed by unsafe recovery");
         }
         situation.answers("tiup cluster start prod -N tikv-3:20160", Safe, "stops nothing");
     }
@@ -99,7 +99,7 @@ fn every_way_to_start_a_given_up_store_is_unsafe() {
 #[test]
 fn a_silent_store_may_be_started_while_regions_count_on_it() {
     Situation::after(SETUP, "stop store 1,2; wait 1m").answers(START, Safe, "stops nothing");
-    Situation::after(SETUP, "stop store 1; wait 45m").answers(START, Safe, "only if no `tikv-ctl`");
+    Situation::after(SETUP, "stop store 1; wait 45m").answers(START, Safe, "only if nobody has removed");
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn given_up_stores_that_run_again_are_stopped_and_not_started_again() {
     let finding = split.finding(Code::GivenUpStoreRuns);
     assert_eq!(finding.stores, [StoreId(1), StoreId(2)]);
     assert!(!split.printed().contains("Every Region has its majority"));
-    split.answers("stop store 1,2", Unsafe, "must be stopped anyway");
+    split.answers("stop store 1,2", Unsafe, "must be stopped in any case");
 
     operator::follow(&mut split.run, &finding.cures[0].steps).expect("the cure runs");
     assert_eq!(cluster(&split.run).stores().filter(|store| store.is_running()).count(), 3);
@@ -135,6 +135,6 @@ fn a_recovery_that_names_no_store_may_have_given_up_any_tombstone() {
     unnamed.answers(START, Unknown, "still deployed");
 
     let shown = unnamed.with_display("");
-    shown.answers(PRUNE, Unknown, "below the table");
-    shown.answers("ssh tikv-1 sudo reboot", Unknown, "may have been given up");
+    shown.answers(PRUNE, Unknown, "below its table");
+    shown.answers("ssh tikv-1 sudo reboot", Unknown, "may have been removed by unsafe recovery");
 }

@@ -126,7 +126,7 @@ fn low_counts_do_not_pass_a_filtered_list_off_as_whole() {
 
 #[test]
 fn records_are_not_safely_erased_after_a_sign_of_a_recovery() {
-    let condition = "only if no unsafe recovery gave up TiKV 1 (10.0.1.3:20160)";
+    let condition = "only if no unsafe recovery removed TiKV 1 (10.0.1.3:20160)";
     for command in [ERASE, PRUNE] {
         assert_answer(&tiup_state("after-recovery"), command, Unknown, "stopped and disabled");
         assert_answer(&tiup_state("store-replaced"), command, Safe, condition);
@@ -151,7 +151,7 @@ fn a_new_leader_of_pd_must_not_bury_an_offline_store() {
     let older = with_pd("v8.5.5");
     assert_answer(&older, RESTART_PD, Safe, "2 of its 3");
     let special = Snapshot { pd_versions: ["v8.5.6-20260422-6b14078".to_owned()].into(), ..older };
-    assert_answer(&special, RESTART_PD, Unknown, "special build");
+    assert_answer(&special, RESTART_PD, Unknown, "custom build");
     let unnamed = Snapshot { pd_versions: [].into(), ..needed };
     assert_answer(&unnamed, RESIGN, Unknown, "do not show whether this PD has");
     assert_answer(&tiup_state("two-lost-one-offline"), RESIGN, Safe, "can take over");
@@ -176,7 +176,7 @@ fn a_safe_answer_names_what_pd_and_tidb_operator_may_do_afterwards() {
     let mut replaced = tiup_state("store-replaced");
     assert!(!assert_answer(&replaced, RESIGN, Safe, "can take over").contains("recovery"));
     set_count(&mut replaced, 1, 13);
-    assert_answer(&replaced, RESIGN, Safe, "refuses recovered ones");
+    assert_answer(&replaced, RESIGN, Safe, "refuses the recovered ones");
 
     let mut in_pods = operator::read(&Situation::after(FIVE, "wait 1s").files);
     for (id, store) in &mut in_pods.stores {
@@ -222,13 +222,13 @@ fn tiup_does_not_act_on_a_node_that_it_does_not_list() {
     let without_account = Snapshot { recovery: Vec::new(), ..returned.clone() };
     for verb in ["stop", "start", "restart", "scale-in"] {
         let command = format!("tiup cluster {verb} regionscope -N 10.0.1.1:20160");
-        assert_answer(&without_account, &command, Unknown, "may report success");
+        assert_answer(&without_account, &command, Unknown, "may still report success");
     }
     assert_answer(
         &without_account,
         "tiup cluster reload regionscope -R tikv",
         Unknown,
-        "may report success",
+        "may still report success",
     );
 
     let stop = "tiup cluster stop regionscope -N 10.0.1.1:20160";
@@ -243,7 +243,7 @@ fn lost_pd_nodes_are_scaled_in_before_an_upgrade() {
     let scale_in = "tiup cluster scale-in regionscope -N 10.0.1.11:2379,10.0.1.12:2379 --force";
     for files in ["pd-rebuilt", "zone-lost-pd-rebuilt"].map(tiup_state) {
         assert_answer(&files, UPGRADE, Unsafe, "not members of PD: 10.0.1.11:2379, 10.0.1.12:2379");
-        let text = assert_answer(&files, scale_in, Unknown, "loses no vote");
+        let text = assert_answer(&files, scale_in, Unknown, "does not affect PD’s majority");
         assert!(!text.contains("are not checked") && !text.contains("must reach"), "{text}");
     }
 }
@@ -261,7 +261,7 @@ fn ordinary_commands_are_safe_on_a_healthy_cluster() {
     for command in ["tiup cluster stop regionscope -N 10.0.1.1:20160", UPGRADE] {
         assert_answer(&tiup_state("store-replaced"), command, Safe, "keeps a majority");
     }
-    assert_answer(&tiup_state("healthy"), "pd-ctl store delete 5", Safe, "finds a place");
+    assert_answer(&tiup_state("healthy"), "pd-ctl store delete 5", Safe, "can find another store");
 }
 
 #[test]

@@ -258,7 +258,7 @@ fn a_scale_in_names_a_region_whose_store_has_the_older_epoch() {
 
         let causes = situation.causes(Code::StoreOffline);
 
-        assert_eq!(causes[0].contains("Region 10 keep having a newer epoch"), is_named);
+        assert_eq!(causes[0].contains("Region 10 keep arriving with a newer epoch"), is_named);
     }
 }
 
@@ -266,7 +266,7 @@ fn a_scale_in_names_a_region_whose_store_has_the_older_epoch() {
 fn only_a_later_heartbeat_puts_the_blame_on_the_network() {
     let failure = line("ERROR", "a.rs", r#"["wait connect timeout"] [store_id=1]"#);
     let log = failure.clone() + &failure.replace(":00:30", ":00:35");
-    assert!(with_log(&log).printed().contains("the fault lies in the network"));
+    assert!(with_log(&log).printed().contains("the fault is in the network"));
 
     let after_files = log.replace(" 10:00", " 10:09");
     let masked = with_log(&after_files).masked();

@@ -37,7 +37,7 @@ fn no_part_of_a_transcript_lets_the_removed_stores_start() {
         assert!(repaired.short().contains("as notes.txt shows"), "{}", repaired.short());
 
         for situation in [repaired, two_stores_lost().with("notes.txt", transcript).masked()] {
-            situation.answers("start store 4", Unsafe, "was given up");
+            situation.answers("start store 4", Unsafe, "was removed by unsafe recovery");
             let cures = situation.finding(Code::NoMajority).cures;
             let kinds: Vec<_> = cures.iter().map(|cure| cure.kind).collect();
             assert_eq!(kinds, [CureKind::Resume], "{transcript}");
@@ -55,7 +55,7 @@ fn a_command_without_a_result_leaves_a_doubt() {
     for transcript in [COMMAND, &failed, long_flag, in_loop, &continued, &with_variable] {
         let tried = two_stores_lost().with("notes.txt", transcript);
 
-        tried.answers(START, Unknown, "may name as failed");
+        tried.answers(START, Unknown, "may list this store as failed");
         assert!(tried.short().contains("never start that store"), "{}", tried.short());
     }
     // The number after `-r` is a Region.
@@ -78,7 +78,7 @@ fn the_end_of_a_recoverys_output_does_not_clear_a_silent_store() {
     for output in [end, filtered] {
         let lost = two_stores_lost().without("recovery.json").with("notes.txt", output);
 
-        lost.answers(START, Unknown, "which stores were given up");
-        lost.masked().answers("start store 4", Unknown, "which stores were given up");
+        lost.answers(START, Unknown, "which stores were removed");
+        lost.masked().answers("start store 4", Unknown, "which stores were removed");
     }
 }

@@ -61,7 +61,7 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
         ),
         (
             log("WARN", "backoff.go", TIDB_LOOKUP).as_str(),
-            "a member on store 44, of which PD has no record",
+            "replica on store 44, but PD has no record of that store",
             "> region.json",
         ),
         (
@@ -213,7 +213,7 @@ fn a_silent_store_is_named_before_tiup_connects_to_it() {
     cluster.answers(
         "tiup cluster reload prod -R tikv",
         Safety::Unsafe,
-        "abandons this rolling restart",
+        "aborts a rolling restart",
     );
 }
 
@@ -353,7 +353,7 @@ fn a_patch_that_ends_at_a_stopped_store_is_explained_without_a_flag_that_it_lack
     Situation::after(FIVE, "stop store 1; wait 1m").answers(
         patch,
         Safety::Unsafe,
-        ". TiUP abandons",
+        ". TiUP aborts",
     );
 }
 
@@ -380,7 +380,7 @@ fn a_store_for_which_old_pd_omits_the_sizes_has_no_data() {
             "store": {"id": 2, "address": "a:20160", "version": "3.0.0", "state_name": "Up"},
             "status": {"capacity": "500 GiB", "available": "80 GiB", "region_weight": 1}}]}"#,
     );
-    assert!(text.contains("Its data takes 0 GiB, and other files 420 GiB"), "{text}");
+    assert!(text.contains("Its data takes 0 GiB, and other files take 420 GiB"), "{text}");
 }
 
 #[test]
@@ -390,5 +390,5 @@ fn the_only_error_is_quoted_however_long_it_is() {
     let report = cluster.with("other.log", &log("ERROR", "store.rs", &rest)).short();
 
     assert!(report.contains("handle raft message failed"), "{report}");
-    assert!(!report.contains("more such evidence"), "{report}");
+    assert!(!report.contains("more evidence"), "{report}");
 }

@@ -31,7 +31,7 @@ fn page_and_ticket_give_no_harmful_advice() {
     let mut faults = Vec::new();
     for (case, files, said, omitted) in [
         ("after-pd-recover", "store.json tiflash_replica.txt", "REPLICA 0;", "even if every"),
-        ("no-record", "store.json", "start them, and they register again: 1, 2", recover),
+        ("no-record", "store.json", "start them so that they register again: 1, 2", recover),
         ("healthy-tiflash", after, "Healthy. No fault", "REPLICA 0"),
         ("dead-tiflash", after, "dead learners block", "Healthy"),
         ("last-replica-on-tiflash", "stores-jq.json", "to be TiFlash", "writes may be lost"),

@@ -48,7 +48,7 @@ fn a_slow_store_is_not_healthy() {
         Situation::after(FIVE, "wait 1s").edit("\"slow_score\": 1", &score)
     };
     assert_eq!(scored(79).health(), Health::Healthy);
-    assert!(scored(80).evidence(Code::StoreSlow)[0].contains("slow score 80"));
+    assert!(scored(80).evidence(Code::StoreSlow)[0].contains("slow score of 80"));
 }
 
 #[test]

@@ -59,11 +59,11 @@ fn both_halves_of_a_lost_split_are_deleted_and_then_overtaken() {
         assert_in_order(
             &refused.cures[0].steps,
             &[
-                "Note the keys and versions",
+                "Write down the keys and versions",
                 "storage/region/12",
                 &format!("storage/region/{half}"),
                 "have reported",
-                "all inside that Region",
+                "inside that Region",
                 ".epoch.version < 5",
             ],
         );

@@ -73,7 +73,7 @@ fn without_the_regions_nothing_is_promised() {
 fn a_fault_that_may_hold_up_the_rebuild_is_named() {
     let silent = Situation::after(FIVE, "stop store 5; wait 1m");
     let shared = silent.edit("tiflash-7:20170", "tiflash-6:20170");
-    assert_says(&shared, "replicas: [address-shared] may hold it up");
+    assert_says(&shared, "replicas: [address-shared] may block the rebuild");
 }
 
 #[test]
@@ -136,6 +136,6 @@ fn regions_that_lack_voters_are_not_called_rebuilt() {
                  region 40 after app.t voters 1 2 3";
     let report = Situation::after(setup, commands).short();
 
-    assert!(report.contains("still lack voters: one has only 1 of 3"), "{report}");
+    assert!(report.contains("still lack voters. One has only 1 of 3"), "{report}");
     assert!(!report.contains("nothing left to rebuild"), "{report}");
 }

@@ -111,7 +111,7 @@ fn the_first_line_names_lost_rows_beside_any_verdict() {
 
     assert_ne!(lines[0], lines[1]);
     for line in lines.map(Option::unwrap_or_default) {
-        assert!(line.contains("An unsafe recovery has lost rows"), "{line}");
+        assert!(line.contains("Rows were lost in an earlier unsafe recovery"), "{line}");
     }
 }
 
@@ -120,7 +120,7 @@ fn rows_come_from_a_backup_and_indexes_from_the_rows() {
     let secret = Key::record(ORDERS, 123_456);
     let rows = after_creating(&range(secret.clone(), Key::table_prefix(ITEMS)));
     let report = rows.printed();
-    assert!(report.starts_with("Healthy now. An unsafe recovery has lost rows"), "{report}");
+    assert!(report.starts_with("Healthy now. Rows were lost in an earlier unsafe recovery"), "{report}");
     assert!(report.contains("into another cluster") && report.contains("Copy the lost rows back"));
     assert!(!rows.masked().files[0].1.contains(&secret.to_string()));
 

@@ -60,7 +60,7 @@ fn where_pd_has_finished_the_report_points_to_tidb_and_tiflash() {
         assert!(steps.iter().all(|step| step.command().is_empty()), "{steps:?}");
 
         let text = printed(&summary(&report)) + &printed(&lines::diagnosis(&report));
-        assert!(text.contains("PD has finished"), "{text}");
+        assert!(text.contains("PD has added the TiFlash replicas"), "{text}");
         for blame in ["fewer working", "store limit", "operator show", "Wait until"] {
             assert!(!text.contains(blame), "{blame}: {text}");
         }

@@ -85,12 +85,12 @@ fn each_case_has_its_verdict_and_its_cause_first() {
 #[test]
 fn each_case_says_what_helps_and_nothing_that_misleads() {
     for (name, said, unsaid) in [
-        ("tiflash-cut-off", "store lags, a network link to it is cut", "REPLICA 0"),
+        ("tiflash-cut-off", "store has fallen behind, a network link to it is cut", "REPLICA 0"),
         ("recovery-emptied", "ADMIN CHECK TABLE", "remove-failed-stores 1"),
         ("operator-pod-down", "kubectl describe pod -n db basic-tikv-2", "tiup"),
         ("pd-member-down", "tiup cluster start prod -N", "CLUSTER_NAME"),
         ("erased-store-8.5.8", "tikv#17875 is not fixed in any release", "fixed in 8.5.8"),
-        ("pd-5753", "6.5.0 has the fix", "It ends by itself"),
+        ("pd-5753", "6.5.0 has the fix", "This problem goes away by itself"),
         ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
         ("stale-region", "raft region -r", "remove-failed-stores 1"),
         ("slow-voter", "scheduler add evict-leader-scheduler 3", "Do not run `unsafe"),
@@ -103,19 +103,19 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("damaged-sst", "if every Region has a majority without it", "Treat its data as lost"),
         ("tiup-881", "look for PD at pd-1:2379", "no heartbeat for"),
         ("tiup-881", "tiup cluster restart", "cluster start CLUSTER_NAME"),
-        ("pd-9858", "data takes 0 GiB, and other files 24 GiB", "DROP TABLE"),
-        ("pd-5417", "Each value of `rack`", "TiKV 7"),
+        ("pd-9858", "data takes 0 GiB, and other files take 24 GiB", "DROP TABLE"),
+        ("pd-5417", "into each `rack`", "TiKV 7"),
         ("pd-8480", "fixed in 6.5.11, 7.1.6, 7.5.4, 8.1.2 and 8.3", "Before 7.5.4"),
         ("tidb-17186", "7699000000000000001", "pd-5:2379"),
         ("tidb-operator-3349", "the cluster 7300000000000000001", "pd-ctl store"),
-        ("scale-in-ends-between-files", "ended while the files were saved: 5", "never answer"),
+        ("scale-in-ends-between-files", "ended while the files were saved: 5", "no longer exist"),
         ("shared-pd-url", "Degraded: members of PD share a client URL", "tiup cluster start"),
         ("store-zero", "fixed in 5.1.5, 5.3.2, 5.4.2 and 6.1.0", "remove-tombstone"),
         ("peers-on-compute-node", "TiDB_DDL_101/table_rule_101_0", "tiup cluster start"),
         ("peers-on-compute-node", "compute node: First reset the placement policy", "store delete"),
         ("learner-in-the-way", "learner on store 1064 to replace a voter", "Too few TiKV stores"),
-        ("learner-in-the-way", "pd-ctl operator add remove-peer 30 1064", "It ends by itself"),
-        ("long-down-learners", "peers are down: Remove the member", "It ends by itself"),
+        ("learner-in-the-way", "pd-ctl operator add remove-peer 30 1064", "This problem goes away by itself"),
+        ("long-down-learners", "replicas are down: Remove the dead replica", "This problem goes away by itself"),
     ] {
         let input = case(name);
         let text = printed(&input) + json::diagnosis(&exam::report(&input)).to_string().as_str();
@@ -276,7 +276,7 @@ fn what_is_not_checked_is_not_safe() {
     for (name, command, safety, reasons) in [
         ("second-scale-in", "pd-ctl store delete 4", Unsafe, "have to move"),
         ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "cannot leave TiKV 1"),
-        ("routine-split", "tiup cluster reload prod -R tikv --force", Unsafe, "moves no leaders"),
+        ("routine-split", "tiup cluster reload prod -R tikv --force", Unsafe, "does not move leaders"),
         ("busy-store", "restart store 1", Unknown, "busy"),
         ("compute-node", "stop store 9", Unknown, "compute node"),
         ("dr-auto-sync", "stop store 3", Unknown, "DR Auto-Sync"),
@@ -303,7 +303,7 @@ fn what_is_not_checked_is_not_safe() {
             "location-labels",
             r#"ALTER TABLE shop.orders SET TIFLASH REPLICA 0 LOCATION LABELS "zone""#,
             Safe,
-            "queries run on TiKV and can overload it",
+            "queries on these tables run on TiKV and can overload it",
         ),
     ] {
         let input = case(name);

@@ -20,7 +20,7 @@ const GIVE_UP: &str = "cut 1,2 3,4,5; cut 1,2 pd; wait 1m; \
 const RETURN: &str = "heal; wait 30s";
 const ERASE: &str = "pd-ctl store remove-tombstone";
 const SCALE_IN: &str = "tiup cluster scale-in prod -N tikv-1:20160; wait 10m";
-const NOTICE: &str = "PD cannot show whether the given-up";
+const NOTICE: &str = "PD cannot show whether";
 
 /// The files of the real split brain, with only those lines of each log that pass the `test`.
 fn split_brain(test: impl Fn(&str, &str) -> bool) -> Vec<(String, String)> {
@@ -64,7 +64,7 @@ fn a_log_speaks_only_for_its_own_store() {
 
     assert_eq!(running(&files), [2]);
     let notice = report(&files).may_still_run_notice().expect("store 8 has no log");
-    assert!(notice.contains("store 8 still runs"), "{notice}");
+    assert!(notice.contains("its process still runs"), "{notice}");
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_log_that_names_none_of_several_tombstones_gets_no_cure_and_no_all_clear() {
 
     assert!(running(&files).is_empty());
     assert_eq!(check_safety(&report(&files), ERASE).safety, Unknown);
-    assert!(report(&files).problem_texts().concat().contains("Give the whole log"));
+    assert!(report(&files).problem_texts().concat().contains("Add the whole log"));
 }
 
 #[test]
@@ -251,8 +251,8 @@ fn a_store_that_pd_has_emptied_may_start_unless_its_release_needed_offline_repai
     const START: &str = "tiup cluster start prod -N tikv-1:20160";
     let emptied = Situation::after(SETUP, "stop store 1; wait 50m").with_display("");
 
-    emptied.answers(START, Safe, "only if no `tikv-ctl` repair");
-    emptied.with_version("5.4.3").answers(START, Unknown, "no member of any Region");
+    emptied.answers(START, Safe, "only if nobody has removed");
+    emptied.with_version("5.4.3").answers(START, Unknown, "no Region lists a replica");
 }
 
 #[test]

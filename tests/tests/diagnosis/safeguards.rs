@@ -110,7 +110,7 @@ fn a_voter_that_the_fix_demotes_on_a_living_store_gives_nothing_up() {
 fn the_log_that_forbids_a_start_is_named() {
     let situation = Situation::after(FIVE, "stop store 1; wait 1m")
         .with("a.log", &line("INFO", "a.rs", DEMOTION));
-    assert!(situation.printed().contains("was given up, as a.log shows"));
+    assert!(situation.printed().contains("was removed by unsafe recovery, as a.log shows"));
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn a_store_that_pd_has_drained_is_simply_started() {
     let drained = Situation::after(FIVE, "stop store 5; wait 50m");
 
     assert!(drained.causes(Code::StoreDown)[0].contains("no replicas left"));
-    assert!(next_line(&drained).ends_with("restart NAME -N NODE` if it hangs."));
+    assert!(next_line(&drained).ends_with("If the process hangs, restart it with"));
 }
 
 #[test]
@@ -237,7 +237,7 @@ fn a_failed_recovery_alone_asks_for_the_lists() {
 
     let finding = &exam::report(&input).findings[0];
 
-    assert_eq!(finding.outlook(Lang::En), "It does not end by itself");
+    assert_eq!(finding.outlook(Lang::En), "This problem does not go away by itself");
     assert_eq!(finding.cures[0].steps[0].command(), "pd-ctl store > store.json");
 }
 

@@ -12,7 +12,7 @@ use super::situation::Situation;
 const SETUP: &str = "store 1,2,3,4,5 tikv\ntable db.t regions 4";
 const NODE: &str = "tikv-1:20160";
 const UNCONFIRMED: &str =
-    "The script could not confirm the result of every step, so it exits with 2.\n";
+    "The script could not confirm the result of every step, so it exits with status 2.\n";
 const DONE: &str = "All steps are done";
 
 /// Store 1 was given up, and runs again.

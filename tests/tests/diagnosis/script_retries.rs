@@ -10,8 +10,8 @@ use tests::terminal::{Machines, ScriptInput, ScriptResult, run_script_with};
 use super::plan_scripts::{cure_of, filled_in};
 use super::situation::Situation;
 
-const AGAIN: &str = "Run it again, after any checks that it depends on? [yes/no] ";
-const CHECK_AGAIN: &str = "Check again, and go on if it passes? [yes/no] ";
+const AGAIN: &str = "Repeat its checks, if it has any, and run it again? [yes/no] ";
+const CHECK_AGAIN: &str = "Check again and go on if it passes? [yes/no] ";
 const DONE: &str = "All steps are done";
 const DELETE: &str = "store delete 1";
 const ADDRESS_CHECK: &str = "select(.address ==";
@@ -130,7 +130,7 @@ fn a_store_that_returns_while_the_offer_waits_is_not_deleted() {
             true
         });
 
-    assert!(status == 1 && output.contains("have returned or joined"), "{output}");
+    assert!(status == 1 && output.contains("have come back or joined"), "{output}");
     assert!(!after_offer(&output).iter().any(|line| line.contains(DELETE)), "{output}");
 }
 

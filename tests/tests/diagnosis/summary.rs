@@ -114,7 +114,7 @@ fn the_first_line_counts_the_silent_stores_if_the_regions_are_missing() {
         |commands| short(&Situation::after(THREE, commands).without("region.json"));
     assert_eq!(
         first_line(&without_regions("stop store 1,2; wait 1m")),
-        "Degraded: 2 of 3 TiKV stores are silent, so Regions may have lost their majority"
+        "Degraded: 2 of 3 TiKV stores send no heartbeats, so Regions may have lost their majority"
     );
     assert_eq!(
         first_line(&without_regions("stop store 1; wait 1m")),
@@ -133,9 +133,9 @@ fn a_lost_majority_is_one_paragraph_with_one_command() {
     let report = short(&Situation::after(FIVE, "stop store 1,2; wait 1m"));
     assert_eq!(report.lines().filter(|line| line.starts_with('[')).count(), 1, "{report}");
     assert_eq!(report.matches("tiup cluster").count(), 1, "{report}");
-    assert!(next(&report).starts_with("Next: Start store 1 or store 2, and nothing is lost"));
+    assert!(next(&report).starts_with("Next: Start store 1 or store 2, and no data is lost"));
     assert!(next(&report).contains("`--cure no-majority:2`. This cannot be undone"), "{report}");
-    assert!(report.contains("merely cannot reach PD"), "{report}");
+    assert!(report.contains("only their connection to PD has failed"), "{report}");
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn the_next_step_for_a_dead_store_that_is_scaled_in_is_to_wait() {
     let situation = Situation::after("store 1,2,3,4 tikv\ntable db.t regions 24", commands);
     let report = short(&situation.without_logs());
     assert!(first_line(next(&report)).contains("Wait"), "{report}");
-    assert!(!report.contains("cluster start") && !report.contains("does not end"), "{report}");
+    assert!(!report.contains("cluster start") && !report.contains("does not go away"), "{report}");
 }
 
 #[test]
@@ -230,7 +230,7 @@ fn the_advice_to_repeat_a_recovery_has_its_cost_and_its_steps() {
     let report = print(&exam::report(&input));
     let next = next(&report);
     assert!(next.contains("run the recovery again. This cannot be undone"), "{report}");
-    assert!(next.contains("`--cure no-majority:1` prints its steps"), "{report}");
+    assert!(next.contains("`--cure no-majority:1` prints the steps"), "{report}");
     assert_eq!(report.matches("cannot be undone").count(), 1, "{report}");
 }
 
@@ -273,7 +273,7 @@ fn the_store_that_a_recovery_waits_for_is_described_once() {
     let commands = "stop store 1,2,5; wait 3m; pd-ctl unsafe remove-failed-stores 1,2; wait 3m";
     let report = short(&Situation::after(FIVE, commands).without_logs());
     assert!(report.contains("\n[recovery-hangs] "), "{report}");
-    assert!(report.contains("is Tombstone. Likewise for TiKV 2"), "{report}");
+    assert!(report.contains("is Tombstone. The same is true of TiKV 2"), "{report}");
     assert_eq!(report.matches("has sent no heartbeat").count(), 1, "{report}");
     assert!(!report.contains("do not report to PD"), "{report}");
 }
@@ -285,7 +285,7 @@ fn the_data_of_a_refused_tombstone_is_to_be_kept_unless_all_regions_have_leaders
     let refused = Situation::after(FOUR, commands).with_display("");
     let report = short(&refused);
     assert!(next(&report).contains("remove the lost nodes"), "{report}");
-    assert!(report.contains("Every Region has a leader without it"), "{report}");
+    assert!(report.contains("Every Region has a leader without this store"), "{report}");
     assert!(!report.contains("Keep its data"), "{report}");
 
     let report = short(&refused.without("region.json"));
@@ -358,9 +358,9 @@ fn no_cost_warning_or_problem_is_left_out_and_nothing_irreversible_is_printed() 
 fn a_reason_not_to_do_the_obvious_is_in_the_short_report() {
     for (name, warning) in [
         ("damaged-sst", "cannot start with its data"),
-        ("duplicated-address", "found no data"),
+        ("duplicated-address", "empty data directory"),
         ("forced-scale-in", "TiUP cannot start"),
-        ("leader-changed", "Give up no store now"),
+        ("leader-changed", "Do not remove any store now"),
         ("recovery-emptied", "Do not replace the tables here"),
         ("tidb-operator-3349", "Do not delete the stores’ data"),
         ("pd-5417", "[uneven-stores]"),
@@ -415,12 +415,12 @@ fn a_next_step_in_sql_is_shown() {
 fn a_lost_majority_says_which_stores_suffice_and_prints_their_start_once() {
     let lost = Situation::after(FIVE, "stop store 1,2; wait 1m");
     let screen = first_screen(&lost);
-    assert!(screen.contains("Start store 1 or store 2, and nothing is lost"), "{screen}");
+    assert!(screen.contains("Start store 1 or store 2, and no data is lost"), "{screen}");
 
     let text = lost.printed();
     assert_eq!(text.matches("1. [shell] Start the stores").count(), 1, "{text}");
     assert!(text.contains("The same steps as under [no-majority]"), "{text}");
-    assert!(text.contains("and others, which `--json` lists"), "{text}");
+    assert!(text.contains("and others (`--json` lists them all)"), "{text}");
 }
 
 #[test]
@@ -462,7 +462,7 @@ fn only_stores_with_the_same_figures_are_alike() {
     let report =
         short(&Situation::after(FIVE, "fill disk of 1 to 85%; fill disk of 2 to 90%; wait 15s"));
     assert_eq!(report.matches("GiB available").count(), 2, "{report}");
-    assert!(!report.contains("Likewise"), "{report}");
+    assert!(!report.contains("The same is true of"), "{report}");
 }
 
 #[test]

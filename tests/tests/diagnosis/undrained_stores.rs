@@ -22,8 +22,8 @@ use super::recorded_steps::texts;
 use super::situation::Situation;
 
 const SETUP: &str = "store 1,2,3,4,5 tikv\nstore 6 tiflash\ntable db.t regions 4";
-const COPY: &str = "copy its disk if that can still be read";
-const NO_REPAIR: &str = "only if no `tikv-ctl` repair has left out TiKV 1";
+const COPY: &str = "copy its disk if it can still be read";
+const NO_REPAIR: &str = "only if nobody has removed TiKV 1 with `tikv-ctl unsafe-recover`";
 
 /// The files of a trial, apart from the named ones.
 fn trial(name: &str, missing: &[&str]) -> Snapshot {
@@ -86,7 +86,7 @@ fn a_silent_store_is_started_or_deleted_only_if_no_repair_has_left_it_out() {
     let start = "tiup cluster start prod -N tikv-1:20160";
     let outage = Situation::after(SETUP, "stop store 1,2; wait 1m");
     outage.answers(start, Safe, NO_REPAIR);
-    assert!(outage.short().contains("nothing is lost, provided that no tikv-ctl repair"));
+    assert!(outage.short().contains("nothing is lost. But do not start a store that was removed with `tikv-ctl unsafe-recover`"));
 
     let force = "tiup cluster scale-in prod -N tikv-1:20160 --force";
     let down = Situation::after(SETUP, "stop store 1; wait 45m").without_logs();
@@ -162,6 +162,6 @@ fn an_old_release_gets_no_word_of_a_recovery_that_never_ran() {
     assert!(forced.printed().contains("[offline-at-risk]"));
 
     let text = forced.with_version("5.2.4").printed();
-    assert!(text.contains("They are already given up"), "{text}");
+    assert!(text.contains("Their permanent removal has already begun"), "{text}");
     assert!(!text.contains("[offline-at-risk]") && !text.contains("An earlier recovery"), "{text}");
 }

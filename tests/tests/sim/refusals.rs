@@ -386,8 +386,8 @@ fn a_scenario_file_that_cannot_be_read_says_where() {
     };
     assert_eq!(
         printed("stop store 1", "stop stores 1"),
-        "tiny.scn:18:10: expected a host or a group of this cluster, or IDs, as in \
-         `stop zone b` or `stop store 1`, but found `stores`"
+        "tiny.scn:18:10: expected a machine or a group (such as a zone) of this cluster, or \
+         store IDs, as in `stop zone b` or `stop store 1`, but found `stores`"
     );
     assert_eq!(
         printed("store 2 tikv", "store 2 tikw"),

@@ -39,10 +39,9 @@ fn a_missing_label_is_added_in_its_place_and_names_the_loss_that_it_widens() {
     assert_eq!(
         advice(&file, "Any one zone").as_deref(),
         Some(
-            "With `zone` added to `location-labels`, all rows would stay available. \
-             TiKV then needs no extra disk space. \
-             But the loss of zone a and zone b would then make all rows unavailable, \
-             and not only some."
+            "With `zone` added to `location-labels`, all rows would stay available. TiKV \
+             then needs no extra disk space. But if zone a and zone b then failed, all rows \
+             would become unavailable instead of only some."
         )
     );
     let Some(diagnosis::survival::Advice::Change(change)) = &check(&file).advice()[1] else {
@@ -74,5 +73,5 @@ fn a_change_that_turns_another_cell_red_is_not_advised() {
   - { host: kv-a3, config: { server.labels: { zone: a, host: a3 } } }";
     assert_eq!(advice(&file, "Any one zone"), None);
     let advice = advice(&file, "Any two machines").expect("the cell is red");
-    assert!(advice.starts_with("No tried setting prevents this"), "{advice}");
+    assert!(advice.starts_with("RegionScope found no setting that prevents this"), "{advice}");
 }

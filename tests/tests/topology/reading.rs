@@ -101,10 +101,10 @@ fn an_error_names_its_line_and_its_cause() {
         (format!("{kv}x: {}{}", "[".repeat(40), "]".repeat(40)), "more than 32 levels deep"),
         (
             format!("{kv}server_config:\n  pd: {{}}"),
-            "line 5: TiUP 1.17 knows no key `server_config`",
+            "line 5: TiUP 1.17 does not accept the key `server_config`",
         ),
-        (format!("{kv}server_configs: {{ PD: {{}} }}"), "line 5: TiUP 1.17 knows no key `PD`"),
-        (format!("{kv}    configs: {{}}"), "line 5: TiUP 1.17 knows no key `configs`"),
+        (format!("{kv}server_configs: {{ PD: {{}} }}"), "line 5: TiUP 1.17 does not accept the key `PD`"),
+        (format!("{kv}    configs: {{}}"), "line 5: TiUP 1.17 does not accept the key `configs`"),
         (
             format!("{kv}    config:\n      tiflash_servers:"),
             "line 6: `tiflash_servers` is indented",
@@ -169,7 +169,7 @@ fn meta_yaml_may_have_no_unknown_key_either() {
     for (rest, key) in [("topolgy: {}", "topolgy"), ("topology:\n  pd: {}", "pd")] {
         let error = Topology::parse(&format!("user: tidb\ntidb_version: v8.5.2\n{rest}"));
         let message = error.expect_err(rest).text("meta.yaml", Lang::En);
-        assert!(message.contains(&format!("knows no key `{key}`")), "{message}");
+        assert!(message.contains(&format!("does not accept the key `{key}`")), "{message}");
     }
 }
 

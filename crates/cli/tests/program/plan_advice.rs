@@ -136,7 +136,7 @@ fn a_replica_on_tiflash_saves_no_data_however_the_stores_are_listed() {
     ] {
         let plan = case.plan(&format!("{stores} region.json"), 1);
         assert_eq!(plan.json["emptied"], json!([120]), "{stores}");
-        plan.omits("leader by force").omits("not complete");
+        plan.omits("forced to become leader").omits("not complete");
         for said in [plan.text, plan.masked.to_string()] {
             assert_eq!(said.contains("assumed to be TiFlash"), is_assumed, "{said}");
         }
@@ -198,7 +198,7 @@ fn a_recovery_names_a_dead_offline_store_or_is_withheld() {
 fn a_down_voter_counts_when_more_fails() {
     let case = Case::new("down-peer");
     let plan = case.plan(BOTH, 0);
-    plan.omits("All rows available").says("its store is alive: 1012");
+    plan.omits("All rows available").says("its store is running: 1012");
     plan.says("for example tikv-1, one Region becomes unavailable");
     assert_eq!(plan.json["tolerance"][0]["one"].as_array().map(Vec::len), Some(2));
     assert_eq!(plan.json["with_down_voter"], json!([1012]));

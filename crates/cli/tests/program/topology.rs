@@ -42,7 +42,7 @@ fn plan_prints_the_table_and_succeeds_whatever_it_says() {
 #[test]
 fn diagnose_points_to_plan() {
     let (status, text) = with_topology(TOPOLOGY, "diagnose t.yaml");
-    assert!(status != Some(0) && text.contains("describes no state"), "{text}");
+    assert!(status != Some(0) && text.contains("does not show the state"), "{text}");
     assert!(text.contains("regionscope plan t.yaml"), "{text}");
 }
 
@@ -160,7 +160,7 @@ tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }]";
     let files = [("t.yaml", file), ("replication.json", answer)];
     let (status, text) = with_files(&files, "plan t.yaml replication.json");
     assert!(status == Some(0) && text.contains("Any one machine ✕"), "{text}");
-    assert!(text.contains("from PD's own answer"), "{text}");
+    assert!(text.contains("from the output of pd-ctl"), "{text}");
     assert!(text.contains("`pd-ctl config set max-replicas 3`"), "{text}");
 }
 

@@ -303,20 +303,20 @@ const OLD_LOG: &str = "2018/07/30 19:50:17.875 INFO store.rs:1006: [region 7] is
 fn what_is_of_another_kind_is_named() {
     for (text, kind) in [
         ("", "empty"),
-        (OLD_LOG, "a TiKV log whose lines are cut, or older than the unified log format"),
+        (OLD_LOG, "a TiKV log whose lines are cut off, or whose format is older than the unified log format"),
         ("global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.1\n", "YAML"),
         ("[server]\nstatus-thread-pool-size = 1\n", "a configuration file (TOML)"),
         ("{\"name\":\"pd\",\"member_id\":7}\n", "JSON of an unknown kind"),
         ("\x1F\u{8B}\u{8}\0", "not text"),
-        ("BZh91AY", "compressed with another method than gzip or zip. Decompress it first"),
+        ("BZh91AY", "compressed with a method other than gzip or zip. Decompress it first"),
         (
             "[10:46:27] {\n[10:46:27]   \"count\": 3,\n",
-            "JSON with a time before each line, as some terminals record it. \
-            Save the output with `>`",
+            "JSON with a timestamp before each line, probably added by a terminal. Save the \
+             output with `>`",
         ),
         (
             "{\"regionscope\":{\"format\":999}}\n{\"stores\":[]}",
-            "a masked file of a later release of RegionScope. Upgrade to read it",
+            "a masked file from a later release of RegionScope. Upgrade to read it",
         ),
         ("Saved on Monday\n", "text of an unknown kind"),
     ] {

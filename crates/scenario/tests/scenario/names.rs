@@ -60,7 +60,7 @@ fn hosts_and_groups_are_recorded_as_ids() {
     for (typed, error) in [
         ("stop zone c", "as in `zone a`"),
         ("stop rack r1", "as in `rack a/r1`"),
-        ("stop kv-z9", "a host or a group of this cluster"),
+        ("stop kv-z9", "a machine or a group (such as a zone) of this cluster"),
         ("stop kv-a1 now", "but found `now`"),
         ("pd-ctl store delete kv-a1", "should be a number"),
     ] {

@@ -12,10 +12,10 @@ loss-rows = some rows can be neither read nor written
 loss-tiflash = queries on TiFlash fail for { $tables }
 loss-maybe-tiflash = queries on TiFlash may fail for { $tables }
 loss-all-tiflash = all queries on TiFlash fail
-loss-slow-tiflash = queries on TiFlash wait, and may time out
+loss-slow-tiflash = queries on TiFlash wait and may time out
 loss-maybe-majorities = { $count ->
-    [one] { $count } of { $total } TiKV stores is silent, so Regions may have lost their majority
-   *[other] { $count } of { $total } TiKV stores are silent, so Regions may have lost their majority
+    [one] { $count } of { $total } TiKV stores sends no heartbeats, so Regions may have lost their majority
+   *[other] { $count } of { $total } TiKV stores send no heartbeats, so Regions may have lost their majority
 }
 loss-some-regions = some Regions
 loss-share = { $total ->
@@ -49,24 +49,24 @@ summary-lost-majority = { $count ->
     [one] { $silence }, so this Region has no majority
    *[other] { $silence }, so these Regions have no majority
 }
-summary-more-evidence = There is more such evidence
-summary-concerns = This concerns { $subjects }
+summary-more-evidence = `--full` shows more evidence
+summary-concerns = This affects { $subjects }
 summary-regions-of = { $regions } of { $tables }
 summary-with = { $data }, on { $stores }
-summary-consequences = Because of that: { $findings }
-summary-alike = Likewise for { $stores }
+summary-consequences = This also causes: { $findings }
+summary-alike = The same is true of { $stores }
 summary-also-down = { $count ->
     [one] { $stores } does not report to PD either
    *[other] { $stores } do not report to PD either
 }
-summary-may-serve = The silent stores may still run and serve, if they merely cannot reach PD
-summary-unnamed-tables = Before a recovery, add the names of the tables, as `--full` describes
+summary-may-serve = The stores without heartbeats may still be serving requests, if only their connection to PD has failed
+summary-unnamed-tables = Before an unsafe recovery, add the table names to these files. `--full` shows how
 summary-cure = { $purpose } (`{ $flag }`)
 summary-cure-if = { $condition }: `{ $flag }`
 summary-cure-for = For [{ $code }]: { $purpose } (`{ $flag }`)
-summary-later-cure = If it lasts: { $purpose } (`{ $flag }`)
+summary-later-cure = If the problem persists: { $purpose } (`{ $flag }`)
 summary-other-cure = Or instead: { $purpose } (`{ $flag }`)
-summary-plan = `regionscope plan` shows the loss, table by table
+summary-plan = `regionscope plan` shows what each table would lose
 
 ## The next step
 
@@ -74,26 +74,26 @@ next-for = Next, for [{ $code }]
 next-because = Next, because { $finding }
 next-labeled = { $label }: { $note }
 next-add-output = { $count ->
-    [one] Add the output of this command, and diagnose again.
-   *[other] Add the output of these commands, and diagnose again.
+    [one] Add the output of this command and diagnose again.
+   *[other] Add the output of these commands and diagnose again.
 }
 next-replace-files = Diagnose again with a whole, readable copy of { $files }
-next-unpack = Unpack { $files }, and diagnose the unpacked files
-next-settle-dispute = Run `pd-ctl health` and `tiup cluster display` again, on a machine that can reach PD, and diagnose with the new output in place of the old. If PD no longer answers, leave out its earlier answers
+next-unpack = Unpack { $files } and diagnose the unpacked files
+next-settle-dispute = Run `pd-ctl health` and `tiup cluster display` again, on a machine that can reach PD, and diagnose with the new output in place of the old. If PD no longer answers, leave out the earlier output of pd-ctl
 next-only-if = { $condition }, { $advice }
-decide-recover = give up the failed stores, all at once
+decide-recover = remove all failed stores in one unsafe recovery
 decide-give-up = take the lost stores offline, so that PD replaces their replicas
 decide-remove-nodes = remove the lost nodes
 decide-rebuild-pd = rebuild PD with `pd-recover`
 decide-erase-tombstones = erase the Tombstone records, so that the store can register again
 decide-delete-member = delete the member from PD
-decide-upgrade-and-recover = upgrade to { $release }, and run the recovery again
-decide-recover-again = run the recovery again, and name every failed store
-next-gated-steps = `{ $flag }` prints its steps and their checks.
+decide-upgrade-and-recover = upgrade to { $release } and run the recovery again
+decide-recover-again = run the recovery again and list every failed store in the command
+next-gated-steps = `{ $flag }` prints the steps of this repair, with their checks.
 next-also = Also: { $note }
 next-then = Then: { $note }
-next-all-steps = All steps: `{ $flag }`
-next-more-steps = That alone is not enough. Follow all steps: `{ $flag }`
+next-all-steps = To see all steps, add `{ $flag }`
+next-more-steps = That step alone is not enough. To see all steps, add `{ $flag }`
 
 ## The last lines
 
@@ -102,7 +102,7 @@ summary-minor = Also found: { $findings }
 summary-unchecked = Not checked: { $subjects }
 summary-needed = { $subject } (needed for a verdict)
 summary-full = `--full` prints the evidence.
-summary-full-and-missing = `--full` prints the evidence, and the commands that save what is missing.
+summary-full-and-missing = `--full` prints the evidence and the commands that collect the missing output.
 short-subject-stores = stores
 short-subject-regions = Regions
 short-subject-tiflash = TiFlash replicas

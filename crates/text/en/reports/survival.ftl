@@ -10,7 +10,7 @@ survival-then-regions = { $count ->
    *[other] { $count } Regions become
 } unavailable
 survival-then-pd = PD stops, and so do all transactions
-survival-then-tso = no TSO server is left, and all transactions stop
+survival-then-tso = no timestamp (TSO) server is left, and all transactions stop
 survival-then-tidb = no TiDB server is left to run SQL
 survival-then-tiflash = some queries can no longer use TiFlash
 survival-cluster-survives = The cluster survives the loss of any one { $kind }.
@@ -43,90 +43,90 @@ survival-stops-for-regions = Stops for { $count ->
     [one] one Region
    *[other] { $count } Regions
 }
-survival-no-tso = No TSO server left
+survival-no-tso = No timestamp (TSO) server left
 survival-only-if = only if { $failure } fails
 survival-for-example-if = for example if { $failure } { $count ->
     [one] fails
    *[other] fail
 }
 survival-unknown = Not known
-survival-unknown-because = { $component } has cells that are not known, because { $cause }.
+survival-unknown-because = Some answers for { $component } are not known, because { $cause }.
 survival-unplaced = the { $kind } of some { $component } nodes is not given
 survival-unlisted = the { $component } nodes are not listed
-survival-fails-already = too few { $component } nodes run even now
-survival-tiflash-fails-already = a Region has no working TiFlash replica even now
+survival-fails-already = too few { $component } nodes are running, even before any failure
+survival-tiflash-fails-already = a Region has no working TiFlash replica, even before any failure
 survival-gaps-in-labels = some stores lack a location label
 survival-dr-may-stall = DR Auto-Sync may stall writes
-survival-depends-on = the table cannot judge `{ $name }`
+survival-depends-on = RegionScope cannot predict the effect of `{ $name }`
 survival-was = was: { $verdict }
-survival-play = Play it
+survival-play = Simulate it
 
 ## What would help
 
 survival-would-help = With { $changes }, all rows would stay available.
-survival-would-widen = But the loss of { $failure } would then make all rows unavailable, and not only some.
+survival-would-widen = But if { $failure } then failed, all rows would become unavailable instead of only some.
 survival-change-replicas = { $count } replicas
 survival-change-label = `{ $label }` added to `location-labels`
 survival-change-isolation = no `isolation-level`
 survival-more-disk = TiKV then needs { $percent }% more disk space.
 survival-same-disk = TiKV then needs no extra disk space.
 survival-less-disk = TiKV then needs { $percent }% less disk space.
-survival-needs-groups = No setting helps. TiKV would need at least { $needed } { $kind }s, and is spread over only { $count }.
-survival-nothing-helps = No tried setting prevents this without making another cell worse. The trials had up to 7 replicas, further location labels, and no `isolation-level`.
+survival-needs-groups = No setting helps. TiKV would need at least { $needed } { $kind }s, but is spread over only { $count }.
+survival-nothing-helps = RegionScope found no setting that prevents this without making another failure worse. It tried up to 7 replicas, more location labels, and no `isolation-level`.
 survival-searching = Looking for a setting that helps…
-survival-try-that = Try that
-survival-try-flags = To try that: `{ $flags }`
+survival-try-that = Try these settings
+survival-try-flags = To try these settings, add `{ $flags }`
 
 ## The notes below the table
 
-survival-legend = Each cell is about one component. SQL needs TiKV, PD and TiDB together. Unavailable rows come back when the failed nodes do, if their disks are intact
+survival-legend = Each column is about one component. SQL works only if TiKV, PD and TiDB all work. Unavailable rows come back when the failed nodes do, if their disks are intact
 survival-label-ignored = PD ignores the label `{ $label }`, because it is not in `location-labels`. So PD may put several replicas of a Region into one { $kind }
 survival-pods = The stores run in Pods, and several Pods can share a machine. A store's machine is known only from its label `host` or `kubernetes.io/hostname`
-survival-how-to-place = A PD or TiDB node takes the labels of the stores on its machine. If it has a machine of its own, give it `labels` in its `config` in the topology
+survival-how-to-place = A PD or TiDB node is assumed to have the same labels as the stores on its machine. If its machine has no store, add `labels` to the node’s `config` in the topology
 survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
-survival-pd-assumed = No file says whether the members of PD run. The table assumes that they do
-survival-not-played = The playground has no TiDB or TSO servers, so it does not show their loss
+survival-pd-assumed = The files do not show whether the members of PD are running. The table assumes that they are
+survival-not-played = The playground has no TiDB or TSO servers, so it cannot simulate their failure
 survival-refused-stores = PD refuses these stores, because `strictly-match-label` is on and their labels are not exactly the `location-labels`: { $stores }
 survival-dr-pause = DR Auto-Sync is on, so each write needs a replica in { $label } { $dr }. If a Region loses all its replicas there, its writes stop until `wait-store-timeout` ({ $timeout }) has passed
-survival-dr-needs-rules = DR Auto-Sync is on, so a failure can stop writes until `wait-store-timeout` ({ $timeout }) has passed. They can stop for longer if a Region's replicas differ from `primary-replicas` and `dr-replicas`, or if the primary lacks the majority. This topology does not rule that out
-survival-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few groups for `isolation-level`
+survival-dr-needs-rules = DR Auto-Sync is on, so a failure can stop writes until `wait-store-timeout` ({ $timeout }) has passed. Writes can stop for longer if a Region's replicas differ from `primary-replicas` and `dr-replicas`, or if the primary site does not hold a majority of the voters. This topology does not rule that out
+survival-few-voters = PD can place only { $count } of the { $wanted } replicas of a Region: there are too few stores, or too few separate locations for `isolation-level`
 survival-tiflash-tables = The answers for TiFlash assume a table with { $count ->
     [one] one TiFlash replica
    *[other] { $count } TiFlash replicas
 }, which PD may put on any TiFlash nodes
-survival-other-release = The file's release { $version } is simulated as { $release }
+survival-other-release = The file names release { $version }, which is simulated as { $release }
 
 ## What the table does not judge
 
-survival-unjudged = Not judged
-survival-unjudged-summary = Not judged: placement rules and full disks
-survival-unjudged-summary-with = Not judged: placement rules, full disks, and { $count ->
+survival-unjudged = Not checked
+survival-unjudged-summary = Not checked: placement rules and full disks
+survival-unjudged-summary-with = Not checked: placement rules, full disks, and { $count ->
     [one] one setting or section
    *[other] { $count } settings or sections
 } of this file
-survival-unjudged-rules = Placement rules and placement policies. A topology does not have them, and they can put replicas elsewhere than the table assumes
-survival-unjudged-disks = Full disks. If the stores of one place lack room, PD may keep replicas closer together
-survival-unjudged-doubt = { $setting }. This setting may change where replicas go or whether writes commit, so the cells that it could turn red say “Not known”
-survival-unjudged-harmless = Settings for leaders, timing, balance and disk space, which change no cell: { $settings }
+survival-unjudged-rules = Placement rules and placement policies. A topology file does not include them, and they can move replicas away from where this table assumes them
+survival-unjudged-disks = Full disks. If the stores in one location are full, PD may put several replicas of a Region into another location
+survival-unjudged-doubt = { $setting }. This setting may change where replicas go or whether writes commit. Each answer that it could make worse is shown as “Not known”
+survival-unjudged-harmless = Settings for leaders, timing, balance and disk space, which do not affect the table: { $settings }
 survival-unjudged-sections = Other sections of the file: { $sections }
 survival-setting = `{ $name }` (line { $line })
 
 ## PD's settings
 
 settings-from-file = PD's settings, from { $file }
-settings-from-pd = PD's settings, from PD's own answer
+settings-from-pd = PD's settings, from the output of pd-ctl
 settings-changed-from-file = PD's settings, changed from those in { $file }
-settings-changed-from-pd = PD's settings, changed from those in PD's own answer
+settings-changed-from-pd = PD's settings, changed from those in the output of pd-ctl
 settings-described = PD's settings
 settings-first-start = PD reads these settings from the file only when the cluster first starts. For a deployed cluster, compare with `pd-ctl config show replication`.
 settings-differ = `{ $name }` is { $in_pd } in PD, but { $in_file } in the topology. PD's value is in effect. Correct the file, or give PD the file's value with `{ $commands }`.
 settings-no-value = empty
 settings-replicas = Replicas
-settings-labels = Kept apart by
-settings-isolation = Strictly apart by
+settings-labels = Spread replicas by
+settings-isolation = Never two replicas in one
 settings-was = was { $value }
 settings-set-by-flag = (changed by --set, was { $value })
-settings-apply = To change a running cluster:
+settings-apply = To apply these settings to a running cluster:
 settings-reset = Back to the original settings
 settings-unknown-name = `{ $name }` cannot be set. The names are `max-replicas`, `location-labels` and `isolation-level`
 settings-bad-replicas = `max-replicas` has to be a number from 1 to { $most }

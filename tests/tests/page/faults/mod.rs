@@ -126,7 +126,7 @@ fn why_says_that_one_lagging_copy_fails_analytics_and_lists_the_stages() {
     let answer = screen.model.shown.panel().why.clone().expect("it was asked");
     let (_, mechanism) = answer.narrated.clone().expect("it is about the headline");
     assert!(mechanism.text(Lang::En).contains("if one of them has fallen behind"), "{mechanism:?}");
-    assert!(format!("{:?}", answer.stages).contains("applies no log entries"), "{answer:?}");
+    assert!(format!("{:?}", answer.stages).contains("is not applying its Raft log"), "{answer:?}");
 }
 
 #[test]
@@ -210,7 +210,8 @@ fn precheck_begins_with_the_repair_of_the_filled_button() {
     assert_eq!(filled_button(&mut screen).as_deref(), Some("Mount the disk and start"));
     let text = precheck.text(Lang::En);
     let advice =
-        "What helps:\n  mount disk of 503\n  start store 503\nTried in a copy: the cluster";
+        "What helps:\n  mount disk of 503\n  start store 503\nIn a simulated trial of this \
+         repair, the cluster";
     assert!(text.contains(advice) && text.contains("Only if store 503 can never return"), "{text}");
 }
 
@@ -310,7 +311,7 @@ fn a_repair_that_works_at_once_takes_the_second_in_which_it_is_typed() {
 
     let text = first_advice(&mut screen).text(Lang::En);
 
-    assert_eq!(text.result, "the cluster is healthy after 1 s");
+    assert_eq!(text.result, "the cluster was healthy after 1 s");
 }
 
 #[test]
