@@ -101,7 +101,7 @@ impl Download {
         self.fetch_all(pd, folder).map_err(|error| match pd.address_hint() {
             Some(hint) => anyhow!("{error:#}\n{hint}"),
             None if error.to_string().contains("no leader") => {
-                anyhow!("{error:#}\nPD has no leader. Check that most of its members run")
+                anyhow!("{error:#}\nPD has no leader. Check that most of its members are running")
             }
             None => error,
         })
@@ -185,7 +185,7 @@ impl Download {
         self.has_no_regions = count == 0;
         if !reaches_last_key {
             self.incomplete_regions =
-                Some("the snapshot is not whole: PD has no Region for the last keys");
+                Some("the snapshot is incomplete: PD has no Region for the last keys");
         }
 
         let (name, _) = REGIONS;
@@ -291,7 +291,7 @@ fn save_regions(
         if last.end_key.is_empty() {
             return Ok((count, true));
         }
-        ensure!(last.end_key > start_key, "PD's Regions do not go on after the key {start_key}");
+        ensure!(last.end_key > start_key, "PD's list of Regions does not continue after the key {start_key}");
         start_key.clone_from(&last.end_key);
     }
 }

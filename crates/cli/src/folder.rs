@@ -73,7 +73,7 @@ pub(crate) fn write(folder: &Path, files: &Files, kind: FolderKind) -> Result<()
     let would_overwrite_site = record.kind == FolderKind::Site && kind == FolderKind::Figure;
     ensure!(
         !would_overwrite_site,
-        "{} holds the whole site: name another folder with --out",
+        "{} already contains the whole site: choose another folder with --out",
         folder.display()
     );
     record.kind = kind;

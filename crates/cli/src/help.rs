@@ -27,10 +27,10 @@ pub(crate) const RUN: Examples = &[
     ("regionscope run 18440", "Run an incident, given by its number"),
     (
         "regionscope run 18440 --until 1h30m --log-level warn",
-        "Stop after 90 minutes, and print the warnings and errors in the logs",
+        "Stop after 90 minutes and print the warnings and errors in the logs",
     ),
     ("regionscope run mine.scn --tikv 8.5.8", "Run your own scenario file in 8.5.8"),
-    ("regionscope run - --json", "Read the scenario from standard input, and print JSON"),
+    ("regionscope run - --json", "Read the scenario from standard input and print JSON"),
 ];
 pub(crate) const CONTRAST: Examples = &[
     ("regionscope contrast 18440", "Compare the releases before and after the fix"),
@@ -49,7 +49,7 @@ pub(crate) const SEARCH: Examples = &[
     ("regionscope search cluster --a 7.5.2", "Find the fewest failures that harm a real cluster"),
     (
         "regionscope search mine.scn --tries 500 --seed 7 --json",
-        "Get the same results on every call",
+        "Fix the seed and the number of tries, to get the same results every time",
     ),
 ];
 pub(crate) const PRECHECK: Examples = &[
@@ -62,10 +62,10 @@ pub(crate) const PRECHECK: Examples = &[
 pub(crate) const DIAGNOSE: Examples = &[
     ("regionscope diagnose store.json region.json tikv.log", "Read pd-ctl's output and a log"),
     ("regionscope diagnose cluster --full", "Print each finding's evidence and steps too"),
-    ("regionscope diagnose --pd http://10.0.1.10:2379 --json", "Read from PD, and print JSON"),
+    ("regionscope diagnose --pd http://10.0.1.10:2379 --json", "Read from PD and print JSON"),
     (
         "regionscope diagnose cluster --before 'restart host 10.0.1.4'",
-        "Check whether a host can be restarted safely",
+        "Check whether a machine can be restarted safely",
     ),
 ];
 pub(crate) const PLAN: Examples = &[
@@ -73,13 +73,13 @@ pub(crate) const PLAN: Examples = &[
         "regionscope plan store.json region.json",
         "Read the output of `pd-ctl store` and `pd-ctl region`",
     ),
-    ("regionscope plan cluster --failed 4,7", "Read a folder, and treat stores 4 and 7 as failed"),
+    ("regionscope plan cluster --failed 4,7", "Read a folder and treat stores 4 and 7 as failed"),
     ("regionscope plan cluster --tikv 8.5.2,8.5.8", "Compare the recovery in two releases"),
     (
         "regionscope plan topology.yaml --set max-replicas=5",
         "See which failures a topology would survive with five replicas",
     ),
-    ("regionscope plan - --json < region.json", "Read standard input, and print JSON"),
+    ("regionscope plan - --json < region.json", "Read standard input and print JSON"),
 ];
 pub(crate) const SNAPSHOT: Examples = &[
     ("regionscope snapshot --pd http://10.0.1.10:2379 cluster", "Save into the folder `cluster`"),
@@ -103,7 +103,7 @@ pub(crate) const RENDER: Examples = &[
     ("regionscope render 18440 --format mermaid --lang zh", "Print a Region's messages in Chinese"),
 ];
 pub(crate) const SERVE: Examples = &[
-    ("regionscope serve --open", "Serve this machine only, and open a browser"),
+    ("regionscope serve --open", "Serve this machine only and open a browser"),
     ("regionscope serve --host 0.0.0.0", "Let other machines on the network connect"),
 ];
 pub(crate) const SITE: Examples =
@@ -126,14 +126,14 @@ pub(crate) const VERIFY: Examples = &[
     ("regionscope verify --by-student - < chat.txt", "Print each student's score in the course"),
     (
         "regionscope verify --exercise mine.scn --csv - < chat.txt",
-        "Check answers to your own exercise, and print CSV",
+        "Check answers to your own exercise and print CSV",
     ),
 ];
 pub(crate) const SCORM: Examples = &[
     ("regionscope scorm --out course.zip", "Pack the built-in course"),
     (
         "regionscope scorm my-course.txt --pass 70 --out course.zip",
-        "Pack your own, with a lower mark",
+        "Pack your own course, with a pass mark of 70%",
     ),
 ];
 pub(crate) const CHECK: Examples = &[

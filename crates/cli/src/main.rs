@@ -59,19 +59,20 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum CliCommand {
-    /// Serve the site with the lab, the incidents and the planner. Needs no internet access
+    /// Serve the RegionScope website: the playground, the lab, the incidents and "Check your
+    /// cluster". Needs no internet access
     #[command(after_help = help::examples(help::SERVE))]
     Serve(serve::Options),
     /// Write the site into a folder, as static files for any web host
     #[command(after_help = help::examples(help::SITE))]
     Site(site::Options),
-    /// Run a scenario in one release, and print its commands, their answers and the outcome
+    /// Run a scenario in one release and print its commands, their output and the outcome
     #[command(after_help = help::examples_and_exit_codes(help::RUN))]
     Run(run::Options),
-    /// Run a scenario in two releases, and say how they end differently, and why
+    /// Run a scenario in two releases and show how and why the outcomes differ
     #[command(after_help = help::examples_and_exit_codes(help::CONTRAST))]
     Contrast(contrast::Options),
-    /// Run a scenario in every release, and report which releases are affected
+    /// Run a scenario in every release and report which releases are affected
     #[command(after_help = help::examples(help::RELEASES))]
     Releases(releases::Options),
     /// Try random failures, to find a difference between two releases or a way to harm one release
@@ -112,7 +113,7 @@ enum CliCommand {
     /// Test your own lessons, or the built-in lessons and drills, by playing them
     #[command(after_help = help::examples_and_exit_codes(help::CHECK))]
     Check(check::Options),
-    /// Replay students' answers, and print a table that says which answers solve their exercise
+    /// Replay students' answers and print a table that shows which answers solve their exercise
     #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
     Verify(verify::Options),
     /// Pack a course as a SCORM 1.2 package, so that a learning platform records who has passed

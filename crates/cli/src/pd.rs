@@ -148,8 +148,8 @@ fn read_client_cert(cert: &Path, key: &Path, provider: &CryptoProvider) -> Resul
         // rustls passes this error of webpki on without a type that can be matched.
         ensure!(
             !format!("{error:?}").contains("UnsupportedCertVersion"),
-            "{cert} is an X.509 certificate of version 1, and version 3 is needed: \
-             sign it with an extension, as by `openssl x509 -req -extfile`"
+            "{cert} is an X.509 certificate of version 1, but version 3 is needed: sign it \
+             with an extension, for example with `openssl x509 -req -extfile`"
         );
         return Err(error).context(format!("{key} is not the key of {cert}"));
     }
@@ -233,7 +233,7 @@ impl PdHttpClient {
             } else if address.ends_with("/pd") || address.contains("/pd/") {
                 Some("Leave out `/pd` and what follows: the address ends with the port")
             } else if address.ends_with(":2380") {
-                Some("2380 is the port for PD's own members. Clients use 2379")
+                Some("Port 2380 is for traffic between the members of PD. Clients use 2379")
             } else {
                 None
             }
@@ -279,7 +279,7 @@ fn read_response(url: &str, mut response: ureq::http::Response<ureq::Body>) -> A
     let body = match response.body_mut().with_config().limit(MAX_RESPONSE_BYTES).read_to_vec() {
         Ok(body) => body,
         Err(error) => {
-            return AttemptOutcome::Retryable(format!("the answer to {url} was cut: {error}"));
+            return AttemptOutcome::Retryable(format!("the answer to {url} was cut off: {error}"));
         }
     };
 

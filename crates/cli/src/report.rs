@@ -50,7 +50,7 @@ pub(crate) fn facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     let split_brain_count = summary.split_brain.len();
     if split_brain_count > 0 {
         let regions = if split_brain_count == 1 { "Region" } else { "Regions" };
-        let cause = "replicas that were removed by force ran with their old data";
+        let cause = "replicas that unsafe recovery had removed ran with their old data";
         let value = format!("{split_brain_count} {regions} had two leaders: {cause}");
         facts.push(fact("split brain", value));
     }
@@ -122,7 +122,7 @@ fn describe_tiflash_replicas(table: &TableSummary) -> String {
     let replicas = if count == 1 { "replica" } else { "replicas" };
     let progress = table.progress;
     let state = if table.available && table.live_replicas < count {
-        format!("by TiDB's stale figure, but a Region has {} alive", table.live_replicas)
+        format!("according to TiDB's outdated status, but one Region has only {} working", table.live_replicas)
     } else if table.available {
         "available".to_owned()
     } else if table.available_in_tidb {
@@ -263,7 +263,7 @@ fn unchecked_note(run: &Run) -> Option<String> {
         return None;
     }
     let end = Elapsed(scenario.end);
-    Some(format!("What the scenario expects was not checked: that applies at its end, {end}."))
+    Some(format!("The scenario's expectations were not checked, because they apply only at its end, {end}."))
 }
 
 #[cfg(test)]

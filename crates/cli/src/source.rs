@@ -246,7 +246,7 @@ pub(crate) fn read_standard_input() -> Result<String> {
 fn read_text(input: impl io::Read) -> Result<String> {
     let bytes = limited::read(input)?;
     let is_image = bytes.starts_with(b"\x89PNG") || bytes.starts_with(b"GIF89a");
-    ensure!(!is_image, "it is an image, and holds no run. Open it in a browser");
+    ensure!(!is_image, "it is an image and does not contain a run. Open it in a browser");
 
     // Only the comments of a topology have other characters than ASCII, so their encoding does not
     // matter. A scenario may quote a topology, and has texts of its own.

@@ -10,8 +10,8 @@ pub(crate) fn play_story(scenario: &Scenario) -> Story {
     let story = Story::with_jq(scenario, transcript::apply_jq_filter);
     for command in story.unpublished_commands() {
         terminal::print_note(&format!(
-            "The story leaves out `{command}`, because its step is setup. To publish the step, \
-             give it a title"
+            "The story leaves out `{command}`, because its step is part of the setup. To \
+             publish the step, give it a title"
         ));
     }
     story

@@ -22,10 +22,10 @@ use crate::{ExitReason, lesson_source, soundness, source};
 /// The lessons to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The lessons to check, as files, links or IDs. A course's file or link stands for all of its
-    /// lessons [default: all built-in lessons and drills]
+    /// The lessons to check, as files, links or IDs. For a course's file or link, all of its
+    /// lessons are checked [default: all built-in lessons and drills]
     lessons: Vec<String>,
-    /// Check the variants 0 to N-1 of each lesson
+    /// Check variants 0 to N-1 of each lesson
     #[arg(long, value_name = "N", default_value_t = 3)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=10_000))]
     variants: u32,
@@ -36,8 +36,9 @@ pub(crate) struct Options {
     #[arg(long, value_name = "N", conflicts_with_all = ["lessons", "variants", "variant"])]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=100_000))]
     tickets: Option<u32>,
-    /// Instead of lessons, deal each drill on this cluster and check it, or say why it is skipped.
-    /// The cluster is a topology, or a scenario with host names. --variant chooses the victims
+    /// Instead of lessons, set up each drill on this cluster and check it, or say why it is
+    /// skipped. The cluster is a topology, or a scenario with host names. --variant chooses which
+    /// nodes fail
     #[arg(long, value_name = "FILE", conflicts_with_all = ["lessons", "variants", "tickets"])]
     drills_on: Option<String>,
 }
@@ -102,7 +103,7 @@ fn deal_drills(
     let cluster = source::open(name)?
         .saved
         .drill_cluster()
-        .with_context(|| format!("{name} is no topology, and has no line `names hosts`"))?;
+        .with_context(|| format!("{name} is neither a topology nor a scenario with the line `names hosts`"))?;
     let mut dealt = Vec::new();
     for id in library::DRILLS {
         let mut dealer = Dealer::new(cluster.clone(), number, &[id]);

@@ -39,12 +39,12 @@ const MAX_ECHOED_CHARS: usize = 1_000;
 /// The cluster, and its moment.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The scenario whose cluster to open, given as for `regionscope run`. The default is a small,
-    /// healthy cluster
+    /// Open the cluster of this scenario. It takes the same values as `regionscope run`. The
+    /// default is a small, healthy cluster
     #[arg(default_value = "own-cluster", add = ArgValueCompleter::new(help::complete_scenario))]
     scenario: String,
-    /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
-    /// incident has the bug]
+    /// The release of TiKV and PD to simulate [default: the scenario's first release; for an
+    /// incident, the one with the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     tikv: Option<ClusterConfig>,
     /// First play the scenario up to this simulated time, such as 90s or 1h30m [default: the start
@@ -62,7 +62,7 @@ pub(crate) const CONSOLE_COMMANDS: [(&str, &str); 4] = [
     ("step [N]", "List the scenario's steps, or run one"),
     (
         "save [--force] FILE",
-        "Save the run as a scenario file: `regionscope run` and the page open it",
+        "Save the run as a scenario file, which `regionscope run` and the web page can open",
     ),
     ("exit", "Leave; so does Ctrl-D"),
 ];
@@ -143,7 +143,8 @@ impl Console {
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
         let hint =
-            "A command takes a second; `wait 10m` lets more time pass. `help` lists commands.";
+            "Each command takes one simulated second; `wait 10m` lets more time pass. \
+             `help` lists commands.";
         writeln!(out, "{DIM}{hint}{DIM:#}")?;
         drop(out);
 

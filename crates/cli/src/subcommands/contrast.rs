@@ -39,19 +39,20 @@ const DEFAULT_WIDTH: usize = 80;
 
 /// Only some kinds of events are compared, so the values can differ all the same.
 const NO_DIVERGENCE: &str =
-    "Members, stores, recovery, lookups and scheduling change alike in both.";
+    "Replicas, stores, recovery, address lookups and scheduling behave the same in both \
+     releases.";
 
 /// What to run, under which two releases, and until when.
 #[derive(Args)]
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The first release to compare [default: the scenario's first release, which in an incident
-    /// has the bug]
+    /// The first release to compare [default: the scenario's first release; for an incident, the
+    /// one with the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     a: Option<ClusterConfig>,
-    /// The second release to compare [default: the scenario's second release, which in an incident
-    /// has the fix; if it has only one, another recent release]
+    /// The second release to compare [default: the scenario's second release; for an incident, the
+    /// one with the fix. If the scenario has only one release, another recent release]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     b: Option<ClusterConfig>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
@@ -61,8 +62,8 @@ pub(crate) struct Options {
     /// expectation
     #[arg(long)]
     full: bool,
-    /// Play each value of the scenario's dial five times, and print in which runs the failure
-    /// happens
+    /// Run the scenario five times for each value of its dial (the one setting that it varies), and
+    /// print in which runs the failure happens
     #[arg(long, conflicts_with_all = ["until", "full"])]
     dial: bool,
     /// Print the result as JSON
@@ -201,7 +202,8 @@ fn evidence_line(run: &Run) -> Option<String> {
             let programs = claim.programs.get(Lang::En);
             format!("The bug was reproduced on a real cluster{timing}: {programs}.")
         }
-        None => "The bug is modelled from the source. We have not reproduced it.".to_owned(),
+        None => "The bug is simulated only, based on the source code. It was not reproduced on a \
+         real cluster.".to_owned(),
     })
 }
 

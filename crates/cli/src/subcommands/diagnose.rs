@@ -32,8 +32,8 @@ pub(crate) struct Options {
     files: Vec<PathBuf>,
     #[command(flatten)]
     connection: PdConnection,
-    /// Print the full report: each finding with its evidence, and the steps of its cures. By
-    /// default, the report has only what users have lost, the cause, and the next command
+    /// Print the full report: each finding with its evidence, and the steps of its repairs. By
+    /// default, the report shows only the impact on users, the cause and the next command
     #[arg(long)]
     full: bool,
     /// Report whether this command is safe to run now. The command is not run. It can be: tiup
@@ -47,30 +47,31 @@ pub(crate) struct Options {
     /// table's only TiFlash replica
     #[arg(long, requires = "before")]
     accept_tiflash_pause: bool,
-    /// Judge the files as of the time at which they were saved, as for a review or a test. By
-    /// default, --before calls nothing safe if they are over ten minutes old, or have no time
+    /// Check the cluster as it was when the files were saved, for example in a review or a test.
+    /// Without this flag, --before never calls a command safe if the files are over ten minutes old
+    /// or their age is unknown
     #[arg(long)]
     as_saved: bool,
-    /// With --pd: read PD a second time after this many seconds, and report what is moving and what
-    /// is stuck
+    /// With --pd: read PD a second time after this many seconds, and report what is making progress
+    /// and what is stuck
     #[arg(long, value_name = "SECONDS", requires = "pd", conflicts_with = "earlier")]
     #[arg(value_parser = clap::value_parser!(u64).range(1..=3_600))]
     again: Option<u64>,
-    /// Compare with an earlier snapshot of the cluster, and report what is moving and what is
-    /// stuck. Repeat the flag for several files
+    /// Compare with an earlier snapshot of the cluster, and report what is making progress and what
+    /// is stuck. Repeat the flag for several files
     #[arg(long, value_name = "FILE")]
     earlier: Vec<PathBuf>,
-    /// Do not count the findings with these codes for the exit status. The report still lists them.
-    /// Muting does not change the answer of --before
+    /// Ignore the findings with these codes when setting the exit status. The report still lists
+    /// them. Muting does not change the answer of --before
     #[arg(long, value_name = "CODE,…", value_delimiter = ',', value_parser = parse_code)]
     mute: Vec<Code>,
-    /// Print the steps that cure the finding CODE, including those that cannot be undone. NUMBER
-    /// selects one of the finding's cures, and defaults to 1
+    /// Print the steps that repair the finding CODE, including those that cannot be undone. NUMBER
+    /// selects one of the finding's repairs and defaults to 1
     #[arg(long, value_name = "CODE[:NUMBER]", value_parser = parse_cure)]
     #[arg(conflicts_with_all = ["before", "json", "script"])]
     cure: Option<(Code, usize)>,
-    /// Print the commands that cure the finding CODE as a Bash script. NUMBER selects one of the
-    /// finding's cures, and defaults to 1
+    /// Print the commands that repair the finding CODE as a Bash script. NUMBER selects one of the
+    /// finding's repairs and defaults to 1
     #[arg(long, value_name = "CODE[:NUMBER]", value_parser = parse_cure)]
     #[arg(conflicts_with_all = ["before", "json"])]
     script: Option<(Code, usize)>,
@@ -210,7 +211,7 @@ fn find_cure<'a>(
     number: usize,
     flag: &str,
 ) -> Result<(&'a Finding, usize)> {
-    let missing = || format!("{flag}: {} has no cure {number} here", code.name());
+    let missing = || format!("{flag}: {} has no repair {number} in this report", code.name());
     let finding =
         report.findings.iter().find(|finding| finding.code == code).with_context(missing)?;
     let withheld = finding.withheld.iter().find(|cure| cure.number == number);
@@ -231,5 +232,5 @@ fn parse_code(name: &str) -> Result<Code, String> {
 fn parse_cure(text: &str) -> Result<(Code, usize), String> {
     let (name, number) = text.split_once(':').unwrap_or((text, "1"));
     let number = number.parse().ok().filter(|number| *number > 0);
-    Ok((parse_code(name)?, number.ok_or("expected the number of a cure, from 1")?))
+    Ok((parse_code(name)?, number.ok_or("expected the number of a repair, starting from 1")?))
 }

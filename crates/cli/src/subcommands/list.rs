@@ -104,7 +104,7 @@ fn print_list(out: &mut impl Write, report: &ListJson) -> Result<()> {
         writeln!(out, "    {}", releases.join(" against "))?;
     }
 
-    writeln!(out, "\n{HEADING}Clusters in which nothing has happened{HEADING:#}")?;
+    writeln!(out, "\n{HEADING}Clusters without an incident{HEADING:#}")?;
     for ListedScenario { id, title, .. } in &report.clusters {
         writeln!(out, "  {BOLD}{id}{BOLD:#}  {title}")?;
     }

@@ -28,8 +28,8 @@ use crate::{ExitReason, input, output, terminal, topology_files};
 #[command(group(ArgGroup::new("cluster").required(true).multiple(true).args(["files", "pd"])))]
 pub(crate) struct Options {
     /// Files with the output of `pd-ctl store` and `pd-ctl region`, and any other files that
-    /// `diagnose` reads, in any order. Folders work too, and `-` reads standard input. For a
-    /// TiUP topology alone, the plan says which failures that cluster would survive
+    /// `diagnose` reads, in any order. Folders work too, and `-` reads standard input. If you give
+    /// only a TiUP topology, the plan shows which failures that cluster would survive
     #[arg(value_name = "FILE")]
     files: Vec<PathBuf>,
     #[command(flatten)]
@@ -47,7 +47,7 @@ pub(crate) struct Options {
         value_parser = source::parse_release
     )]
     tikv: Vec<Release>,
-    /// Judge a topology with another value of PD's `max-replicas`, `location-labels` or
+    /// Check a topology with a different value of PD's `max-replicas`, `location-labels` or
     /// `isolation-level`. Can be repeated
     #[arg(long, value_name = "NAME=VALUE", value_parser = parse_setting)]
     set: Vec<(String, String)>,

@@ -22,8 +22,8 @@ pub(crate) struct Options {
     source: ScenarioSource,
     /// The table to check, as DATABASE.TABLE, such as tpcc.stock
     table: String,
-    /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
-    /// incident has the bug]
+    /// The release of TiKV and PD to simulate [default: the scenario's first release; for an
+    /// incident, the one with the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     tikv: Option<ClusterConfig>,
     /// Check the table at this simulated time, such as 90s or 1h30m [default: the end of the

@@ -68,8 +68,8 @@ pub(crate) fn releases(options: &Options) -> Result<ExitReason> {
     let hours = duration_ms / (60 * MINUTE);
     if hours >= LONG_RUN_HOURS {
         terminal::print_note(&format!(
-            "This will take long: each of {} releases has to play {hours} simulated hours. \
-             Ctrl-C stops it, and a shorter run is answered sooner.",
+            "This will take a long time: each of {} releases has to run for {hours} \
+             simulated hours. Press Ctrl-C to stop. A shorter scenario finishes sooner.",
             Release::ALL.len()
         ));
     }
@@ -102,7 +102,7 @@ fn print_other_questions(
     user_release: Release,
 ) -> io::Result<()> {
     if !questions.is_empty() {
-        writeln!(out, "\n{BOLD}Other questions that releases answer differently{BOLD:#}")?;
+        writeln!(out, "\n{BOLD}Other differences between releases{BOLD:#}")?;
     }
     for question in questions {
         writeln!(out, "{}", wrapped(&question.text(Lang::En), "    ", "    "))?;

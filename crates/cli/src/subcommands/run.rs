@@ -26,8 +26,8 @@ use crate::{ExitReason, checks};
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The release of TiKV and PD to simulate [default: the scenario's first release, which in an
-    /// incident has the bug]
+    /// The release of TiKV and PD to simulate [default: the scenario's first release; for an
+    /// incident, the one with the bug]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_named_release)]
     tikv: Option<(ClusterConfig, String)>,
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
@@ -126,8 +126,8 @@ pub(crate) fn run(options: &Options) -> Result<ExitReason> {
 
     if options.until.is_none() && !run.is_idle() {
         terminal::print_note(
-            "The run was saved in the middle of a wait, so commands may remain. To play on, give \
-             --until a later time",
+            "The run was saved in the middle of a wait, so commands may remain. To continue \
+             it, give a later time with --until",
         );
     }
     if source::has_played_whole_scenario(&run)
@@ -154,8 +154,9 @@ fn warn_of_missing_keys(scenario: &Scenario) {
     let holes = holes(regions.map(|region| (region.start.clone(), region.end.clone())));
     if let Some((start, end)) = holes.first() {
         terminal::print_note(&format!(
-            "No Region has the keys {start}..{end}. A real cluster has one for every key, so \
-             `diagnose` cannot judge this cluster, and an unsafe recovery adds empty Regions"
+            "No Region has the keys {start}..{end}. A real cluster has one for every key, \
+             so `diagnose` cannot check this cluster, and an unsafe recovery would add \
+             empty Regions"
         ));
     }
 }
@@ -200,7 +201,7 @@ fn strict_failures(
 /// a known one instead.
 fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
     let failure =
-        |name: &str| format!("{name} is not known here, so this run proves nothing of it");
+        |name: &str| format!("{name} is not a release that RegionScope knows, so this run proves nothing about it");
     let mut failures = Vec::new();
     if let Some((_, name)) = &options.tikv
         && is_unknown_release(name)

@@ -67,7 +67,7 @@ fn parse_time_limit(text: &str) -> Result<Millis, String> {
     let is_bare = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let with_unit = if is_bare { format!("{text}s") } else { text.to_owned() };
     let time = source::parse_time(&with_unit)?;
-    if time == Millis::ZERO { Err("a search needs some time".to_owned()) } else { Ok(time) }
+    if time == Millis::ZERO { Err("the time must be greater than 0".to_owned()) } else { Ok(time) }
 }
 
 /// Parses a number of tries, for clap.
@@ -137,9 +137,10 @@ fn prepare_search(
     // `kinds` is the number of Regions that a reduced cluster keeps; `None` if it is not reduced.
     if let Some(kinds) = search.kinds() {
         terminal::print_note(&format!(
-            "The cluster is reduced to its distinct kinds of Region: {kinds} of {regions} Regions, \
-             on all {stores} stores. A kind is a set of roles, engines and zones. Empty Regions \
-             fill the gaps, and PD does not balance Regions"
+            "The search uses one Region of each kind: {kinds} of {regions} Regions, on all \
+             {stores} stores. Regions are of the same kind if their replicas have the same \
+             roles, engines and zones. Empty Regions fill the gaps, and PD does not balance \
+             Regions"
         ));
     }
     // Report the harms that the cluster has before the search adds any failure.
@@ -265,12 +266,12 @@ fn print_findings(out: &mut impl Write, search: &Search, goal: SearchGoal) -> io
         0 if matches!(goal, SearchGoal::Difference(a, b) if a.behaviors() == b.behaviors()) => {
             writeln!(
                 out,
-                "{label}: nothing in {tries} tries. RegionScope simulates both with the same \
-             behaviors, so it cannot tell how they differ."
+                "{label}: nothing found in {tries} tries. RegionScope simulates both \
+                 releases in the same way, so it cannot find a difference."
             )
         }
         0 => {
-            writeln!(out, "{label}: nothing in {tries} tries. More tries may still find something.")
+            writeln!(out, "{label}: nothing found in {tries} tries. More tries may still find something.")
         }
         count => writeln!(out, "{label}: {count} found in {tries} tries."),
     }

@@ -55,8 +55,8 @@ fn save(pd: &PdHttpClient, folder: &Path) -> Result<Download> {
     download.fetch(pd, folder)?;
     ensure!(
         !download.has_no_regions,
-        "PD knows no Region. If it has just started, changed its leader or finished an unsafe \
-         recovery, try again. Otherwise run `regionscope diagnose --pd`"
+        "PD has no record of any Region. If PD has just started, changed its leader or \
+         finished an unsafe recovery, try again. Otherwise run `regionscope diagnose --pd`"
     );
 
     let mut written = Vec::new();

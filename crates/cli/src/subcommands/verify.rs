@@ -38,8 +38,9 @@ pub(crate) struct Options {
     /// Replay each answer to its end, however long that takes
     #[arg(long)]
     no_budget: bool,
-    /// Print a row for each student, with the score in the course, instead of each answer. Drills
-    /// on your cluster add each student's result with each cause
+    /// Print one row per student, with the score in the course, instead of one row per answer. For
+    /// drills on your own cluster, the row also shows the student's result for each cause of
+    /// failure
     #[arg(long)]
     by_student: bool,
     /// With --by-student: the share of the exercises that a student has to solve without seeing the
@@ -47,7 +48,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "PERCENT", default_value_t = DEFAULT_PASS_MARK)]
     #[arg(requires = "by_student", value_parser = value_parser!(u8).range(1..=100))]
     pass: u8,
-    /// Print the table as CSV, and add each answer's commands and a link to its replay
+    /// Print the table as CSV and add each answer's commands and a link to its replay
     #[arg(long)]
     csv: bool,
     /// With --csv: the address of the lab that the replay links point to

@@ -116,7 +116,7 @@ mod slow {
     fn finding_nothing_is_not_called_safe() {
         let call = "search - --a 8.5.8 --b 8.5.8 --tries 3";
         let (status, text) = outcome(&mut regionscope(CAPS, call, SCALE_IN));
-        assert!(status == Some(0) && text.contains("nothing in 3 tries"), "{text}");
+        assert!(status == Some(0) && text.contains("nothing found in 3 tries"), "{text}");
         for wrong in ["--tries 0", "--time 0s", "--a 3.0.0"] {
             let call = format!("search playground {wrong}");
             assert_eq!(outcome(&mut regionscope(CAPS, &call, "")).0, Some(64), "{wrong}");
@@ -151,7 +151,7 @@ mod slow {
     fn the_files_of_a_real_cluster_are_reduced() {
         let call = "search $CLUSTER --a 8.5.8 --b 8.5.8 --tries 2";
         let (status, text) = outcome(&mut regionscope(CAPS, call, ""));
-        assert!(status == Some(0) && text.contains("distinct kinds of Region"), "{text}");
+        assert!(status == Some(0) && text.contains("one Region of each kind"), "{text}");
     }
 
     #[test]

@@ -48,8 +48,8 @@ fn the_summary_counts_the_same_dead_peers_as_the_condition() -> Result<()> {
 fn the_summary_does_not_call_stopped_tiflash_replicas_available() -> Result<()> {
     for (line, expected) in [
         ("wait 1s", "2 TiFlash replicas available"),
-        ("stop store 4", "by TiDB's stale figure, but a Region has 1 alive"),
-        ("stop store 4,5", "by TiDB's stale figure, but a Region has 0 alive"),
+        ("stop store 4", "TiDB's outdated status, but one Region has only 1 working"),
+        ("stop store 4,5", "TiDB's outdated status, but one Region has only 0 working"),
     ] {
         let summary = summary_after(line)?;
         assert!(summary.contains(expected), "{summary}");

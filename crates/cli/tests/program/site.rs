@@ -105,7 +105,7 @@ mod slow {
         for (right, wrong, reason) in [
             ("tikv-4:", "tikv-44:", "line 10: tiup cluster scale-in prod"),
             ("4 is Offline", "3 is Offline", "line 11: "),
-            ("display prod", "display prd", "line 12: the cluster is called prod before, not prd"),
+            ("display prod", "display prd", "line 12: earlier commands call the cluster prod, not prd"),
             ("on 4", "on 7", "line 8: look: there is no store 7, only 1, 2, 3, 4"),
             ("look pay.ledger", "look pay.nothing", "line 8: look: there is no table pay.nothing"),
             ("on 4", "on 4 open 77", "line 8: look: there is no Region 77"),
@@ -392,7 +392,7 @@ mod slow {
         folder.succeeds("site --out www --address https://example.org/a")?;
         let map = fs::read_to_string(folder.path("www/sitemap.xml"))?;
         assert!(map.contains("https://example.org/a/zh/incidents/pd-6107.html"), "{map}");
-        folder.refuses("figure 10350 --out www", "holds the whole site")
+        folder.refuses("figure 10350 --out www", "contains the whole site")
     }
 
     #[test]

@@ -112,7 +112,7 @@ fn statement(facts: &[&OutcomeFact]) -> String {
         HarmKind::StuckStore => "A store is still Offline".to_owned(),
         HarmKind::LaggingMembers => "A replica is still behind its leader".to_owned(),
         HarmKind::DeadMembers if first.is_about_members_on_lost_stores() => {
-            "Members on lost stores are still listed".to_owned()
+            "Regions still list members on lost stores".to_owned()
         }
         HarmKind::DeadMembers => {
             let stores = if facts.len() == 1 { "store" } else { "stores" };

@@ -103,7 +103,7 @@ impl DialReport {
         }
 
         let legend = format!(
-            "Simulated with the seeds {}: ✕ it happens, ✓ it does not. {}",
+            "Simulated with the seeds {}: ✕ the failure happens, ✓ it does not. {}",
             self.seeds.map(|seed| seed.to_string()).join(", "),
             Lang::En.text("dial-caveat")
         );

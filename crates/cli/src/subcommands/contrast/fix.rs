@@ -63,7 +63,7 @@ impl DecidingFix {
         let changes = self.fix.changes(Lang::En);
         for (index, (change, decision)) in changes.iter().zip(&self.decisions).enumerate() {
             let intro =
-                if index == 0 { "What the fix changes" } else { "What it also has to change" };
+                if index == 0 { "What the fix changes" } else { "What the fix also has to change" };
             let question = with_first_letter(change.question, char::to_ascii_lowercase);
             let heading = format!("{BOLD}{intro}:{BOLD:#} {question}{}", self.source(change));
             writeln!(out, "\n{}", fill("", &heading, width))?;
