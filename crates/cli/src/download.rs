@@ -291,7 +291,10 @@ fn save_regions(
         if last.end_key.is_empty() {
             return Ok((count, true));
         }
-        ensure!(last.end_key > start_key, "PD's list of Regions does not continue after the key {start_key}");
+        ensure!(
+            last.end_key > start_key,
+            "PD's list of Regions does not continue after the key {start_key}"
+        );
         start_key.clone_from(&last.end_key);
     }
 }

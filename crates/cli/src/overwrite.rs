@@ -65,7 +65,9 @@ pub(crate) fn check(path: &Path, recognize: Recognizer, force: bool) -> Result<W
             "cannot write {name}: it already exists, and is not a file that this command replaces. \
              Move it away, or choose another name"
         ),
-        Some(FileOrigin::Edited) if !force => "was edited, or has no checksum that would show whether it was",
+        Some(FileOrigin::Edited) if !force => {
+            "was edited, or has no checksum that would show whether it was"
+        }
         Some(FileOrigin::Answer) if !force => "is a student's answer",
         Some(FileOrigin::Own | FileOrigin::Edited | FileOrigin::Answer) => {
             return Ok(WriteOutcome::Replaced);

@@ -122,7 +122,10 @@ fn describe_tiflash_replicas(table: &TableSummary) -> String {
     let replicas = if count == 1 { "replica" } else { "replicas" };
     let progress = table.progress;
     let state = if table.available && table.live_replicas < count {
-        format!("according to TiDB's outdated status, but one Region has only {} working", table.live_replicas)
+        format!(
+            "according to TiDB's outdated status, but one Region has only {} working",
+            table.live_replicas
+        )
     } else if table.available {
         "available".to_owned()
     } else if table.available_in_tidb {
@@ -263,7 +266,9 @@ fn unchecked_note(run: &Run) -> Option<String> {
         return None;
     }
     let end = Elapsed(scenario.end);
-    Some(format!("The scenario's expectations were not checked, because they apply only at its end, {end}."))
+    Some(format!(
+        "The scenario's expectations were not checked, because they apply only at its end, {end}."
+    ))
 }
 
 #[cfg(test)]

@@ -180,7 +180,8 @@ pub(crate) fn cluster_name_failures(scenario: &Scenario) -> Vec<String> {
     let first = scenario.cluster_name.as_deref().unwrap_or_default();
     let mut failures = Vec::new();
     for (line, name) in scenario.other_cluster_names() {
-        failures.push(format!("line {line}: earlier commands call the cluster {first}, not {name}"));
+        failures
+            .push(format!("line {line}: earlier commands call the cluster {first}, not {name}"));
     }
     failures
 }

@@ -246,9 +246,10 @@ fn what_is_real_but_not_modelled_is_named_with_what_comes_nearest() {
     ];
     for line in real {
         let answer = parse(line).expect_err(line).to_string();
-        let nearest =
-            answer.strip_prefix("The real tool has this command, but the simulation does not. The closest \
-             simulated command is ");
+        let nearest = answer.strip_prefix(
+            "The real tool has this command, but the simulation does not. The closest \
+             simulated command is ",
+        );
         let nearest = nearest.unwrap_or_else(|| panic!("{line}: {answer}"));
         let destroys = ["lose ", "DROP", "unsafe", "remove-tombstone", "delete", "pd-recover"];
         assert!(!destroys.iter().any(|word| nearest.contains(word)), "{line}: {nearest}");

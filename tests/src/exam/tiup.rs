@@ -33,7 +33,8 @@ const CONDITIONS: [&str; 7] =
 const NO_RECOVERY: &str = "This answer holds only if no unsafe recovery removed";
 
 /// The second one, for a command that starts or deletes a silent TiKV store.
-const NO_REPAIR: &str = "This answer holds only if nobody has removed TiKV with `tikv-ctl unsafe-recover`";
+const NO_REPAIR: &str =
+    "This answer holds only if nobody has removed TiKV with `tikv-ctl unsafe-recover`";
 
 /// Asks about each command in the cluster of a seed, with and without `--force`, and runs one.
 pub fn examine(seed: u64, score: &mut Score) {

@@ -18,7 +18,12 @@ fn stores_that_a_new_leader_has_not_heard_are_not_said_to_run() {
     assert!(!report.contains("network-fault"), "{report}");
 
     let report = short(&operator::read(&texts("tiup/machine-lost")));
-    assert!(!report.contains("not given") && !report.contains("do not include") && !report.contains("node-down"), "{report}");
+    assert!(
+        !report.contains("not given")
+            && !report.contains("do not include")
+            && !report.contains("node-down"),
+        "{report}"
+    );
 }
 
 #[test]

@@ -121,7 +121,9 @@ fn a_setting_that_differs_from_the_default_rule_gets_a_note() {
     assert!(!sound().short().contains("settings-disagree"));
     let differing = sound().edit("\"max-replicas\": 3", "\"max-replicas\": 5");
     assert!(
-        differing.short().contains("`max-replicas` is 5, but the rule pd/default has a replica count of 3")
+        differing
+            .short()
+            .contains("`max-replicas` is 5, but the rule pd/default has a replica count of 3")
     );
     assert_eq!(differing.health(), Health::Healthy);
 }

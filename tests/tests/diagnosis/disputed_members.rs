@@ -22,7 +22,12 @@ fn pd_row(member: u64, status: &str) -> String {
 #[track_caller]
 fn assert_is_disputed(situation: &Situation, nodes: &str) {
     let report = situation.short();
-    assert!(report.starts_with("Unknown. `tiup cluster display` and PD disagree about which nodes are up"), "{report}");
+    assert!(
+        report.starts_with(
+            "Unknown. `tiup cluster display` and PD disagree about which nodes are up"
+        ),
+        "{report}"
+    );
     assert!(report.contains(&format!("{DISAGREEMENT}: {nodes}.")), "{report}");
     assert!(report.contains("Next: Run `pd-ctl health`"), "{report}");
     assert!(!report.contains('['), "it has a finding: {report}");
@@ -60,7 +65,11 @@ fn no_row_is_a_fault_if_tiup_has_reached_no_member() {
     cut_off.files.retain(|(name, _)| name == "health.json" || name == "nodes");
 
     let report = cut_off.short();
-    assert!(report.starts_with("Unknown. `tiup cluster display` and PD disagree") && !report.contains('['), "{report}");
+    assert!(
+        report.starts_with("Unknown. `tiup cluster display` and PD disagree")
+            && !report.contains('['),
+        "{report}"
+    );
 }
 
 #[test]

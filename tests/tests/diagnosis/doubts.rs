@@ -63,7 +63,9 @@ fn while_a_given_up_store_may_run_only_its_stop_is_safe() {
     let files = operator::read(&running.files);
     for command in [STOP, "stop store 1,5", "start store 3", "pd-ctl member leader resign"] {
         let answer = check_safety(&report(&files), command);
-        let names_stores = |text: &str| text.starts_with("These stores were permanently removed, but are still running: TiKV 1");
+        let names_stores = |text: &str| {
+            text.starts_with("These stores were permanently removed, but are still running: TiKV 1")
+        };
         assert_ne!(answer.safety, Safe, "{command}");
         assert!(answer.reasons.iter().any(|reason| names_stores(&reason.text)), "{answer:?}");
     }
@@ -103,7 +105,8 @@ fn files_that_are_old_or_undated_allow_no_command_and_keep_their_verdict() {
     assert_eq!(judged_after(&healthy, STOP, LIMIT_MS).1, Safe);
     assert_eq!(judged_after(&healthy, "stop store 1,2,3,4", LIMIT_MS + 1).1, Unsafe);
 
-    for (age_ms, cause) in [(LIMIT_MS + 1, "ten minutes old"), (-(HOUR as i64), "age of the files is unknown")]
+    for (age_ms, cause) in
+        [(LIMIT_MS + 1, "ten minutes old"), (-(HOUR as i64), "age of the files is unknown")]
     {
         let (health, safety, reason) = judged_after(&healthy, STOP, age_ms);
         assert_eq!((health, safety), (Health::Healthy, Unknown));

@@ -184,7 +184,12 @@ fn old_addresses_of_pd_that_survive_a_restart_are_corrected_first() {
 #[test]
 fn a_process_that_hangs_is_restarted() {
     let hung = Situation::after(FIVE, "pause store 4; wait 3m");
-    assert!(hung.short().contains("If the process hangs, restart it with `tiup cluster restart NAME -N NODE`"), "{}", hung.short());
+    assert!(
+        hung.short()
+            .contains("If the process hangs, restart it with `tiup cluster restart NAME -N NODE`"),
+        "{}",
+        hung.short()
+    );
 
     let started = hung.then("tiup cluster start prod -N tikv-4:20160; wait 2m");
     assert_eq!(started.finding(Code::StoreDown).stores, [sim::StoreId(4)]);

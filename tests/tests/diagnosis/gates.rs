@@ -230,7 +230,8 @@ fn no_question_lies_between_the_gate_and_the_stop() {
     let script = script.replace("tiup cluster disable", "false");
 
     // Only the question before the gate is answered with yes.
-    let ended = run_script(&script, &mut run, 1, |_, output| !output.contains("still send no heartbeats"));
+    let ended =
+        run_script(&script, &mut run, 1, |_, output| !output.contains("still send no heartbeats"));
 
     assert!(ended.output.contains("The command has failed"), "{}", ended.output);
     assert!(ended.output.contains("Stopped cluster"), "{}", ended.output);
@@ -287,7 +288,11 @@ fn every_other_tombstone_stays_stopped_when_one_is_let_back_in() {
 
     assert_in_order(
         steps,
-        &["stop CLUSTER_NAME -N old:", "that the files list all of PD’s Tombstone stores", "remove-tombstone"],
+        &[
+            "stop CLUSTER_NAME -N old:",
+            "that the files list all of PD’s Tombstone stores",
+            "remove-tombstone",
+        ],
     );
 }
 

@@ -234,10 +234,7 @@ fn an_interrupted_offline_repair_is_continued() {
     type_all(&mut run, "wait 40s");
     let text = diagnosis_text(&mut run);
     assert!(text.contains("`--cure no-majority:1` prints the steps"), "{text}");
-    assert!(
-        text.contains("this repair finishes it") && !text.contains("still has its"),
-        "{text}"
-    );
+    assert!(text.contains("this repair finishes it") && !text.contains("still has its"), "{text}");
 }
 
 #[test]

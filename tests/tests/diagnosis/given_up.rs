@@ -99,7 +99,11 @@ fn every_way_to_start_a_given_up_store_is_unsafe() {
 #[test]
 fn a_silent_store_may_be_started_while_regions_count_on_it() {
     Situation::after(SETUP, "stop store 1,2; wait 1m").answers(START, Safe, "stops nothing");
-    Situation::after(SETUP, "stop store 1; wait 45m").answers(START, Safe, "only if nobody has removed");
+    Situation::after(SETUP, "stop store 1; wait 45m").answers(
+        START,
+        Safe,
+        "only if nobody has removed",
+    );
 }
 
 #[test]

@@ -210,11 +210,7 @@ fn a_tombstone_in_the_topology_is_named_before_tiup_connects_to_it() {
 #[test]
 fn a_silent_store_is_named_before_tiup_connects_to_it() {
     let cluster = Situation::after(FIVE, "stop store 5; wait 50m");
-    cluster.answers(
-        "tiup cluster reload prod -R tikv",
-        Safety::Unsafe,
-        "aborts a rolling restart",
-    );
+    cluster.answers("tiup cluster reload prod -R tikv", Safety::Unsafe, "aborts a rolling restart");
 }
 
 #[test]
@@ -350,11 +346,7 @@ fn a_patch_that_ends_at_a_stopped_store_is_explained_without_a_flag_that_it_lack
     assert!(text.contains("That node is stopped") && text.contains("> store.json"), "{text}");
 
     let patch = "tiup cluster patch prod fix.tar.gz -N tikv-1:20160";
-    Situation::after(FIVE, "stop store 1; wait 1m").answers(
-        patch,
-        Safety::Unsafe,
-        ". TiUP aborts",
-    );
+    Situation::after(FIVE, "stop store 1; wait 1m").answers(patch, Safety::Unsafe, ". TiUP aborts");
 }
 
 #[test]

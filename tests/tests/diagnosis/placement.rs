@@ -156,7 +156,10 @@ fn a_store_that_the_constraints_exclude_gets_the_note_too() {
     let cluster = with_store("store 9 tikv label disk hdd", &commands);
 
     let [cause] = &cluster.causes(Code::StoreWithoutRule)[..] else { panic!("not one cause") };
-    assert!(cause.starts_with("The label constraints of every placement rule exclude TiKV 9"), "{cause}");
+    assert!(
+        cause.starts_with("The label constraints of every placement rule exclude TiKV 9"),
+        "{cause}"
+    );
 }
 
 #[test]

@@ -71,7 +71,11 @@ fn a_plan_begins_with_the_given_up_store_that_runs() {
     let plan = printed_plan(&exam::report(&snapshot));
     let opening: Vec<&str> = plan.lines().take(2).collect();
     assert!(opening[0].contains("split brain"), "{plan}");
-    assert!(opening[1].starts_with("These stores were permanently removed, but are still running: TiKV "), "{plan}");
+    assert!(
+        opening[1]
+            .starts_with("These stores were permanently removed, but are still running: TiKV "),
+        "{plan}"
+    );
 }
 
 #[test]

@@ -204,8 +204,8 @@ fn the_verdict_is_followed_by_what_to_do_first() {
     let snapshot = cluster("01-8.5.7");
     let page = html(&snapshot, None);
     let heading = format!("<strong>{}</strong></h1>", report(&snapshot, None).headline());
-    let next_step = "Next step</b> Start store 1 or store 4, and no data is lost. Exception: never start a \
-     store that was removed with `tikv-ctl unsafe-recover`";
+    let next_step = "Next step</b> Start store 1 or store 4, and no data is lost. Exception: \
+                     never start a store that was removed with `tikv-ctl unsafe-recover`";
     assert!(page.contains(&heading) && page.contains(next_step), "{page}");
     let without_4 = BTreeSet::from([1, 6, 8].map(StoreId));
     let text = html(&snapshot, Some(&without_4));

@@ -67,7 +67,9 @@ fn a_store_that_has_just_died_counts_again_only_after_its_return() {
         let report = report(&files);
 
         assert_eq!(report.headline(), "Degraded: a store may have just died");
-        assert!(!printed(&report).contains("The target store is running and its address is known, so"));
+        assert!(
+            !printed(&report).contains("The target store is running and its address is known, so")
+        );
         assert_eq!(check_safety(&report, "stop store 4").safety, Safety::Unsafe);
         assert_eq!(
             check_safety(&report, "tiup cluster reload c --skip-restart").safety,

@@ -120,7 +120,10 @@ fn rows_come_from_a_backup_and_indexes_from_the_rows() {
     let secret = Key::record(ORDERS, 123_456);
     let rows = after_creating(&range(secret.clone(), Key::table_prefix(ITEMS)));
     let report = rows.printed();
-    assert!(report.starts_with("Healthy now. Rows were lost in an earlier unsafe recovery"), "{report}");
+    assert!(
+        report.starts_with("Healthy now. Rows were lost in an earlier unsafe recovery"),
+        "{report}"
+    );
     assert!(report.contains("into another cluster") && report.contains("Copy the lost rows back"));
     assert!(!rows.masked().files[0].1.contains(&secret.to_string()));
 

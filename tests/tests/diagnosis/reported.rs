@@ -114,8 +114,16 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("peers-on-compute-node", "TiDB_DDL_101/table_rule_101_0", "tiup cluster start"),
         ("peers-on-compute-node", "compute node: First reset the placement policy", "store delete"),
         ("learner-in-the-way", "learner on store 1064 to replace a voter", "Too few TiKV stores"),
-        ("learner-in-the-way", "pd-ctl operator add remove-peer 30 1064", "This problem goes away by itself"),
-        ("long-down-learners", "replicas are down: Remove the dead replica", "This problem goes away by itself"),
+        (
+            "learner-in-the-way",
+            "pd-ctl operator add remove-peer 30 1064",
+            "This problem goes away by itself",
+        ),
+        (
+            "long-down-learners",
+            "replicas are down: Remove the dead replica",
+            "This problem goes away by itself",
+        ),
     ] {
         let input = case(name);
         let text = printed(&input) + json::diagnosis(&exam::report(&input)).to_string().as_str();
@@ -276,7 +284,12 @@ fn what_is_not_checked_is_not_safe() {
     for (name, command, safety, reasons) in [
         ("second-scale-in", "pd-ctl store delete 4", Unsafe, "have to move"),
         ("leader-rule", "tiup cluster reload prod -R tikv", Unsafe, "cannot leave TiKV 1"),
-        ("routine-split", "tiup cluster reload prod -R tikv --force", Unsafe, "does not move leaders"),
+        (
+            "routine-split",
+            "tiup cluster reload prod -R tikv --force",
+            Unsafe,
+            "does not move leaders",
+        ),
         ("busy-store", "restart store 1", Unknown, "busy"),
         ("compute-node", "stop store 9", Unknown, "compute node"),
         ("dr-auto-sync", "stop store 3", Unknown, "DR Auto-Sync"),

@@ -95,8 +95,8 @@ fn replicas_that_were_rebuilt_in_other_data_centers_are_named_with_the_full_disk
     let commands = "fill disk of 2 to 85%; stop store 1; wait 50m";
     let report = Situation::after(THREE_DATA_CENTERS, commands).short();
 
-    let loss = "too many voters in one `dc`. If any one of these fails, a Region loses its majority: \
-     hill, lake";
+    let loss = "too many voters in one `dc`. If any one of these fails, a Region loses its \
+                majority: hill, lake";
     assert!(report.contains(loss), "{report}");
     assert!(report.contains("past `low-space-ratio`: TiKV 2 (tikv-2:20160)"), "{report}");
 }
@@ -108,7 +108,10 @@ fn data_centers_that_differ_only_in_case_are_one() {
         .replace("5,6 tikv label dc lake", "5 tikv label dc lake\nstore 6 tikv label dc LAKE");
     let commands = "fill disk of 2 to 85%; stop store 1; wait 50m";
     let report = Situation::after(&setup, commands).short();
-    assert!(report.contains("If any one of these fails, a Region loses its majority: hill, lake"), "{report}");
+    assert!(
+        report.contains("If any one of these fails, a Region loses its majority: hill, lake"),
+        "{report}"
+    );
 }
 
 #[test]

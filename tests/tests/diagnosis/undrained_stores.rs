@@ -86,7 +86,9 @@ fn a_silent_store_is_started_or_deleted_only_if_no_repair_has_left_it_out() {
     let start = "tiup cluster start prod -N tikv-1:20160";
     let outage = Situation::after(SETUP, "stop store 1,2; wait 1m");
     outage.answers(start, Safe, NO_REPAIR);
-    assert!(outage.short().contains("nothing is lost. But do not start a store that was removed with `tikv-ctl unsafe-recover`"));
+    assert!(outage.short().contains(
+        "nothing is lost. But do not start a store that was removed with `tikv-ctl unsafe-recover`"
+    ));
 
     let force = "tiup cluster scale-in prod -N tikv-1:20160 --force";
     let down = Situation::after(SETUP, "stop store 1; wait 45m").without_logs();

@@ -170,7 +170,11 @@ fn separate_tso_servers_count_in_the_column_of_pd() {
     let with_tso =
         |servers| format!("global: {{ pd_mode: ms }}\n{}tso_servers: [{servers}]", three_zones(1));
     let one = with_tso("{ host: kv-a1.pay.example }");
-    assert!(answer(&one).starts_with("If kv-a1 fails, no timestamp (TSO) server is left"), "{}", answer(&one));
+    assert!(
+        answer(&one).starts_with("If kv-a1 fails, no timestamp (TSO) server is left"),
+        "{}",
+        answer(&one)
+    );
     let two = with_tso("{ host: kv-a1.pay.example }, { host: kv-b1.pay.example }");
     assert!(answer(&two).starts_with("TiKV and PD survive the loss of any one zone."));
     assert!(rows(&with_tso(""))[0].ends_with("? Not known, the TSO nodes are not listed"));

@@ -103,7 +103,10 @@ fn an_error_names_its_line_and_its_cause() {
             format!("{kv}server_config:\n  pd: {{}}"),
             "line 5: TiUP 1.17 does not accept the key `server_config`",
         ),
-        (format!("{kv}server_configs: {{ PD: {{}} }}"), "line 5: TiUP 1.17 does not accept the key `PD`"),
+        (
+            format!("{kv}server_configs: {{ PD: {{}} }}"),
+            "line 5: TiUP 1.17 does not accept the key `PD`",
+        ),
         (format!("{kv}    configs: {{}}"), "line 5: TiUP 1.17 does not accept the key `configs`"),
         (
             format!("{kv}    config:\n      tiflash_servers:"),

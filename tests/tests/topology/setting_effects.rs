@@ -49,8 +49,10 @@ fn a_setting_that_could_turn_a_cell_red_makes_it_unknown_and_leaves_red_cells_re
         let rows = table(&check(&with_setting(setting)).survival);
         assert_eq!(
             rows[0],
-            format!("Any one machine | ? Not known, RegionScope cannot predict the effect of \
-             `{name}` | ✓ Works")
+            format!(
+                "Any one machine | ? Not known, RegionScope cannot predict the effect of \
+             `{name}` | ✓ Works"
+            )
         );
         assert!(rows[2].starts_with("Any two machines | ✕"), "{rows:?}");
     }
@@ -64,8 +66,9 @@ fn strictly_match_label_is_applied() {
 
     let check = check(&strict.replace(", host: b1", ""));
     assert!(
-        table(&check.survival)[0]
-            .contains("RegionScope cannot predict the effect of `replication.strictly-match-label`")
+        table(&check.survival)[0].contains(
+            "RegionScope cannot predict the effect of `replication.strictly-match-label`"
+        )
     );
     let notes = check.notes(Lang::En);
     assert!(notes[0].starts_with("PD refuses") && notes[0].ends_with(": kv-b1.pay.example:20160"));

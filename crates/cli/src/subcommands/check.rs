@@ -100,10 +100,9 @@ fn deal_drills(
     number: u32,
     out: &mut impl Write,
 ) -> Result<Vec<(String, Lesson, Vec<u32>)>> {
-    let cluster = source::open(name)?
-        .saved
-        .drill_cluster()
-        .with_context(|| format!("{name} is neither a topology nor a scenario with the line `names hosts`"))?;
+    let cluster = source::open(name)?.saved.drill_cluster().with_context(|| {
+        format!("{name} is neither a topology nor a scenario with the line `names hosts`")
+    })?;
     let mut dealt = Vec::new();
     for id in library::DRILLS {
         let mut dealer = Dealer::new(cluster.clone(), number, &[id]);

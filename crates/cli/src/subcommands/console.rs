@@ -142,8 +142,7 @@ impl Console {
         let release = config.release_name(self.run.scenario()).unwrap_or_default();
         let title = self.run.scenario().title.get(Lang::En);
         writeln!(out, "{BOLD}{title}{BOLD:#}  TiKV {release}")?;
-        let hint =
-            "Each command takes one simulated second; `wait 10m` lets more time pass. \
+        let hint = "Each command takes one simulated second; `wait 10m` lets more time pass. \
              `help` lists commands.";
         writeln!(out, "{DIM}{hint}{DIM:#}")?;
         drop(out);

@@ -38,9 +38,8 @@ use table::Row;
 const DEFAULT_WIDTH: usize = 80;
 
 /// Only some kinds of events are compared, so the values can differ all the same.
-const NO_DIVERGENCE: &str =
-    "Replicas, stores, recovery, address lookups and scheduling behave the same in both \
-     releases.";
+const NO_DIVERGENCE: &str = "Replicas, stores, recovery, address lookups and scheduling behave \
+                             the same in both releases.";
 
 /// What to run, under which two releases, and until when.
 #[derive(Args)]
@@ -203,7 +202,8 @@ fn evidence_line(run: &Run) -> Option<String> {
             format!("The bug was reproduced on a real cluster{timing}: {programs}.")
         }
         None => "The bug is simulated only, based on the source code. It was not reproduced on a \
-         real cluster.".to_owned(),
+         real cluster."
+            .to_owned(),
     })
 }
 

@@ -200,8 +200,11 @@ fn strict_failures(
 /// A failure for each release that RegionScope does not know, and for which this run has simulated
 /// a known one instead.
 fn unknown_release_failures(run: &Run, options: &Options) -> Vec<String> {
-    let failure =
-        |name: &str| format!("{name} is not a release that RegionScope knows, so this run proves nothing about it");
+    let failure = |name: &str| {
+        format!(
+            "{name} is not a release that RegionScope knows, so this run proves nothing about it"
+        )
+    };
     let mut failures = Vec::new();
     if let Some((_, name)) = &options.tikv
         && is_unknown_release(name)

@@ -271,7 +271,10 @@ fn print_findings(out: &mut impl Write, search: &Search, goal: SearchGoal) -> io
             )
         }
         0 => {
-            writeln!(out, "{label}: nothing found in {tries} tries. More tries may still find something.")
+            writeln!(
+                out,
+                "{label}: nothing found in {tries} tries. More tries may still find something."
+            )
         }
         count => writeln!(out, "{label}: {count} found in {tries} tries."),
     }

@@ -51,7 +51,10 @@ pub(crate) fn serve(options: &Options) -> Result<ExitReason> {
     let mut out = terminal::stdout();
     writeln!(out, "RegionScope is at {url}")?;
     if address.ip().is_unspecified() {
-        writeln!(out, "On other machines, replace localhost with the name or address of this one.")?;
+        writeln!(
+            out,
+            "On other machines, replace localhost with the name or address of this one."
+        )?;
     }
     writeln!(out, "Press Ctrl-C to stop.")?;
     out.flush()?;

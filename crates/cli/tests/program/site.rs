@@ -105,7 +105,11 @@ mod slow {
         for (right, wrong, reason) in [
             ("tikv-4:", "tikv-44:", "line 10: tiup cluster scale-in prod"),
             ("4 is Offline", "3 is Offline", "line 11: "),
-            ("display prod", "display prd", "line 12: earlier commands call the cluster prod, not prd"),
+            (
+                "display prod",
+                "display prd",
+                "line 12: earlier commands call the cluster prod, not prd",
+            ),
             ("on 4", "on 7", "line 8: look: there is no store 7, only 1, 2, 3, 4"),
             ("look pay.ledger", "look pay.nothing", "line 8: look: there is no table pay.nothing"),
             ("on 4", "on 4 open 77", "line 8: look: there is no Region 77"),

@@ -303,7 +303,11 @@ const OLD_LOG: &str = "2018/07/30 19:50:17.875 INFO store.rs:1006: [region 7] is
 fn what_is_of_another_kind_is_named() {
     for (text, kind) in [
         ("", "empty"),
-        (OLD_LOG, "a TiKV log whose lines are cut off, or whose format is older than the unified log format"),
+        (
+            OLD_LOG,
+            "a TiKV log whose lines are cut off, or whose format is older than the unified log \
+             format",
+        ),
         ("global:\n  user: tidb\ntikv_servers:\n  - host: 10.0.1.1\n", "YAML"),
         ("[server]\nstatus-thread-pool-size = 1\n", "a configuration file (TOML)"),
         ("{\"name\":\"pd\",\"member_id\":7}\n", "JSON of an unknown kind"),

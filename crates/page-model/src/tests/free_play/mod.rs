@@ -216,7 +216,11 @@ fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
     let narration = visitor.model.shown.narration();
     let headline = "TiDB cannot confirm the replica of table stock: TiFlash 502 is stopped.";
     assert_eq!(narration.headline, headline);
-    assert!(narration.sentence.contains("after all stores have answered"), "{}", narration.sentence);
+    assert!(
+        narration.sentence.contains("after all stores have answered"),
+        "{}",
+        narration.sentence
+    );
 }
 
 #[test]
