@@ -86,7 +86,7 @@ const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
 
 /// A row for each incident, with its bug and dial, its fix, and the cures that were tried.
 fn evidence_table() -> String {
-    let mut out = String::from("\n| Incident | The bug | The fix | Cures |\n|---|---|---|---|\n");
+    let mut out = String::from("\n| Incident | The bug | The fix | Repairs |\n|---|---|---|---|\n");
     for id in library::incident_ids() {
         let trials: Vec<_> = claims().iter().filter(|claim| claim.incident == id).collect();
         let shared = shared_departures(&trials);
@@ -218,9 +218,9 @@ fn evidence_totals() -> String {
 
     format!(
         "\nOf the {incidents} incidents, {reproduced} were reproduced, and the fixes of {held} \
-         held. Of the {cures} cures, {tried} were tried: {worked} worked, and {in_part} worked in \
-         part.\nThe table has {listed} results for cures, because it includes steps that a story \
-         offers to show what does not help.\n"
+         held. Of the {cures} repairs, {tried} were tried: {worked} worked, and {in_part} worked \
+         in part.\nThe table has {listed} results for repairs, because it includes steps that a \
+         story offers to show what does not help.\n"
     )
 }
 
