@@ -217,7 +217,7 @@ fn repairs_of_lost_zones(browser: &Browser) -> Result<()> {
     Ok(())
 }
 
-/// The time from the link of "Simulate an on-call drill" until the drill takes commands, and the
+/// The time from the link of "Page me on this cluster" until the drill takes commands, and the
 /// longest frame meanwhile. Each figure is the worst of five tickets.
 fn drills_on_topologies(browser: &Browser) -> Result<()> {
     let wait_for_drill = "const find = id => document.querySelector(`[data-testid=${id}]`);

@@ -189,7 +189,7 @@ cards-warn-rebuild = Rebuild PD only if you cannot bring back a majority of its 
 
 # Drills on a user's cluster
 deal-cluster-title = Drills on this cluster
-deal-page-me = Simulate an on-call drill
+deal-page-me = Page me on this cluster
 deal-working = A fault is being set up in a simulation of your cluster. Your ticket arrives in a moment.
 deal-none = No drill fits this cluster. These are the reasons:
 deal-skipped = Drills that are skipped on this cluster ({ $count })

@@ -1,4 +1,4 @@
-//! "Simulate an on-call drill": from the lab to a dealt drill, its address, and the next drill.
+//! "Page me on this cluster": from the lab to a dealt drill, its address, and the next drill.
 
 use course::Lesson;
 use scenario::Scenario;

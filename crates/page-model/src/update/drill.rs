@@ -80,7 +80,7 @@ impl Model {
         Some(Lesson::from_drill_cluster(&cluster).to_link())
     }
 
-    /// "Simulate an on-call drill": opens the drill in another tab, so that the run stays.
+    /// "Page me on this cluster": opens the drill in another tab, so that the run stays.
     pub(crate) fn page_on_cluster(&mut self) -> Update {
         let mut update = Update::redraw();
         match self.state().course_page().zip(self.link_to_drills()) {
