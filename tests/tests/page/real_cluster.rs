@@ -43,7 +43,9 @@ mod slow {
                 "Simulated only"
             ]
         );
-        for words in ["<p>TiKV and PD 8.5.2</p>", "A TiKV stood in for TiFlash.", "2 of 4 tried"] {
+        for words in
+            ["<p>TiKV and PD 8.5.2</p>", "A TiKV store stood in for TiFlash.", "2 of 4 tried"]
+        {
             assert!(story.contains(words), "{words}");
         }
         let limits = texts_after(story, "\"real-limits")[0];

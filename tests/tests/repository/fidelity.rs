@@ -80,8 +80,10 @@ fn own_cases() -> usize {
 }
 
 /// The departures that FIDELITY.md names above its table, and not in the rows.
-const USUAL_DEPARTURES: [&str; 2] =
-    ["A TiKV stood in for TiFlash.", "Consecutive ALTER statements were applied as one change."];
+const USUAL_DEPARTURES: [&str; 2] = [
+    "A TiKV store stood in for TiFlash.",
+    "Consecutive ALTER statements were applied as one change.",
+];
 const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
 
 /// A row for each incident, with its bug and dial, its fix, and the cures that were tried.

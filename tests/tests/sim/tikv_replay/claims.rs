@@ -231,7 +231,8 @@ fn each_claim_is_complete_and_fits_the_others() {
             ensure!(steps.iter().all(Step::is_mistake), "it does not fail in the story");
         }
 
-        let needed_other_steps = claim.departures.en.contains("exact steps did not bring it on");
+        let needed_other_steps =
+            claim.departures.en.contains("exact steps did not trigger the bug");
         ensure!(claim.has_other_timing == needed_other_steps, "`other-timing` is wrong");
 
         let has_page = project::root().join(format!("docs/findings/{}.md", story.id)).exists();
