@@ -145,6 +145,9 @@ site-fix-play = { $count ->
 }
 site-cures = Repair, simulated on { $release }
 site-prevention = Prevention, simulated on { $release }
+timeline-outages = Write outages (simulated): { $lengths }
+timeline-no-outage = No write outage so far
+
 closing-cures = Repair
 closing-prevention = Prevention
 poster-incident-start = The cluster as the incident begins

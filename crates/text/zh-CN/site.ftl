@@ -121,6 +121,9 @@ site-fix-play = { $count ->
 }
 site-cures = 解决办法（在 { $release } 上模拟）
 site-prevention = 预防措施（在 { $release } 上模拟）
+timeline-outages = 写入中断（模拟）：{ $lengths }
+timeline-no-outage = 目前没有写入中断
+
 closing-cures = 解决办法
 closing-prevention = 预防措施
 poster-incident-start = 故障开始时的集群

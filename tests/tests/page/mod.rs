@@ -39,6 +39,7 @@ mod setup_steps;
 pub(crate) mod site;
 mod still_logs;
 mod story_pictures;
+mod story_timeline;
 mod talk;
 mod tour;
 mod typing;

@@ -87,14 +87,14 @@ impl SceneFormat {
     }
 }
 
-/// Renders a step as a section with the element ID `id`, and with `procedure` below the scene.
+/// Renders a step as a section with the element ID `id`, and with `below_scene` at its end.
 /// If the scene is `interactive`, its parts are buttons and switches. The sentence links its terms
 /// to the `glossary`, unless the scene leaves out jargon, of which their explanations are full.
 pub fn step_section(
     step: &PlayedStep,
     id: &str,
     scene_size: impl Fn(SceneFormat) -> Size,
-    procedure: Option<Html>,
+    below_scene: Option<Html>,
     interactive: bool,
     glossary: &Glossary,
 ) -> Html {
@@ -110,7 +110,7 @@ pub fn step_section(
             <h2 id={title_id}>{ with_code(step.title.get(lang)) }</h2>
             <p class="say">{ sentence }</p>
             { scenes(step, scene_size, interactive, lang) }
-            { procedure.unwrap_or_default() }
+            { below_scene.unwrap_or_default() }
         </section>
     }
 }

@@ -28,7 +28,7 @@ const firstSlide = (story) => {
 };
 
 /** @type {(step: HTMLElement) => HTMLElement} */
-const stepSlide = (step) => createBox("printed-slide moment", findAll(step, ".moment > :is(h2, .say, .for-wide, .procedure)"));
+const stepSlide = (step) => createBox("printed-slide moment", findAll(step, ".moment > :is(h2, .say, .for-wide, .timeline, .procedure)"));
 
 /**
  * The dial at the story's value. Its marks give the results of the other values.

@@ -15,6 +15,7 @@ mod real_cluster;
 mod releases;
 mod small_frame;
 mod steps;
+mod timeline;
 
 use explore::Comparison;
 use explore::dial::DialMarks;

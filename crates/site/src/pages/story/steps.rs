@@ -15,6 +15,7 @@ use yew::{Html, classes, html};
 
 use super::address_slide::opening_address;
 use super::closing_slides::closing_slides;
+use super::timeline::{has_timeline, timeline};
 use super::{introduction, procedure, real_cluster, small_frame};
 use crate::layout::context::PageContext;
 use crate::layout::document::render_html;
@@ -29,13 +30,20 @@ pub(crate) fn render_steps(story: &Story, place: PageContext<'_>) -> Vec<Html> {
     let glossary = place.glossary();
     // In a runbook or a talk with commands, an empty list keeps the room that other steps need.
     let has_list = story.steps.iter().any(|step| !story.lines_below_scene(step, lang).is_empty());
+    let has_timeline = has_timeline(story);
     let render = |(step, number): (&PlayedStep, usize)| {
         let lines = story.lines_below_scene(step, lang);
+        let below_scene = html! {
+            <>
+                if has_timeline { { timeline(story, step, lang) } }
+                if has_list { { procedure::list(&lines, lang) } }
+            </>
+        };
         render_html(step_view::step_section(
             step,
             &format!("step-{number}"),
             |format| format.size_in_story(story, lang),
-            has_list.then(|| procedure::list(&lines, lang)),
+            Some(below_scene),
             true,
             &glossary,
         ))
