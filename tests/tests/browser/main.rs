@@ -47,6 +47,7 @@ mod share;
 mod side;
 mod small_frame;
 mod story;
+mod story_file;
 mod take_home;
 mod talk;
 mod time;
