@@ -33,7 +33,7 @@ const OTHER_DISTANCE: &str = "[data-touch^=distance]:not([data-touch$=ranges])[a
 type Measurement = fn(&Browser) -> Result<()>;
 
 /// Each part starts in a new browser, so that its figures do not depend on the parts before it.
-const PARTS: [(&str, Measurement); 21] = [
+const PARTS: [(&str, Measurement); 22] = [
     ("tour-clicks", tour_on_slow_network),
     ("idle", idle),
     ("frame", frames_in_playground),
@@ -47,6 +47,7 @@ const PARTS: [(&str, Measurement); 21] = [
     ("messages-lab", messages_in_incident),
     ("give-up", giving_up),
     ("story-edit", story_edit),
+    ("story-file", story_file),
     ("large-page", large),
     ("figures", figures),
     ("release-field", release_field),
@@ -377,20 +378,47 @@ fn opening_of_messages(browser: &Browser) -> Result<f64> {
 /// Edits a story of ten steps and five simulated minutes on the playground's cluster, in both
 /// releases, and then the longest story that the form shows, on a larger cluster.
 fn story_edit(browser: &Browser) -> Result<()> {
-    let playground = library::source_text(library::PLAYGROUND).context("no playground")?;
-    let (head, _) = playground.split_once("\nstep\n").context("no warm-up")?;
-    let head = head.replace("scenario playground", "scenario bench");
-    println!("story-edit\t{:.0} ms", edit_of_last_step(browser, &head, 10)?);
-
-    let large_head = "scenario bench-large\nreleases 8.5.2 8.5.8\n\
-        store 1,2,3,4,5,6,7,8,9,10,11,12 tikv\ntable 100 shop.orders regions 100\n";
-    println!("story-edit-large\t{:.0} ms", edit_of_last_step(browser, large_head, 50)?);
+    println!("story-edit\t{:.0} ms", edit_of_last_step(browser, &small_story_head()?, 10)?);
+    println!("story-edit-large\t{:.0} ms", edit_of_last_step(browser, LARGE_STORY_HEAD, 50)?);
     Ok(())
 }
 
-/// The time from an edit of a story's last step until its picture is painted. Each step stops or
-/// starts a store of the cluster in `head`, and takes 30 seconds.
-fn edit_of_last_step(browser: &Browser, head: &str, step_count: usize) -> Result<f64> {
+const LARGE_STORY_HEAD: &str = "scenario bench-large\nreleases 8.5.2 8.5.8\n\
+    store 1,2,3,4,5,6,7,8,9,10,11,12 tikv\ntable 100 shop.orders regions 100\n";
+
+fn small_story_head() -> Result<String> {
+    let playground = library::source_text(library::PLAYGROUND).context("no playground")?;
+    let (head, _) = playground.split_once("\nstep\n").context("no warm-up")?;
+    Ok(head.replace("scenario playground", "scenario bench"))
+}
+
+/// The time from a click on "Save as one HTML file" until its download begins, for both stories.
+fn story_file(browser: &Browser) -> Result<()> {
+    let save = "HTMLAnchorElement.prototype.click = () => {};
+        return new Promise(done => {
+            const start = performance.now();
+            URL.createObjectURL = file => {
+                done([performance.now() - start, file.size]);
+                return '';
+            };
+            document.querySelector('[data-testid=save-story-html]').click();
+        });";
+    let small_head = small_story_head()?;
+    let stories = [("story-file", &*small_head, 10), ("story-file-large", LARGE_STORY_HEAD, 50)];
+    for (row, head, step_count) in stories {
+        open_story_in_editor(browser, head, step_count)?;
+        wait_for_offline_copy(browser)?;
+        browser.test_id("share-story")?.click()?;
+        browser.test_id("save-story-html")?;
+        let [ms, bytes] = measure(browser, save)?;
+        println!("{row}\t{:.2} s for {:.1} MB", ms / 1_000.0, bytes / 1e6);
+    }
+    Ok(())
+}
+
+/// Opens a story at its last step. Each step stops or starts a store of the cluster in `head`, and
+/// takes 30 seconds.
+fn open_story_in_editor(browser: &Browser, head: &str, step_count: usize) -> Result<()> {
     let mut story = head.to_owned();
     for index in 0..step_count {
         let store = [1, 2, 5][index / 2 % 3];
@@ -401,8 +429,12 @@ fn edit_of_last_step(browser: &Browser, head: &str, step_count: usize) -> Result
     let link = scenario::file_to_link(&story).map_err(|error| anyhow::anyhow!(error.text().en))?;
     browser.visit(&format!("../course/?page=write#{link}"))?;
     browser.test_id(&format!("draft-step-{step_count}"))?.click()?;
-    wait_for_text(browser, "[data-testid=headline]", &format!("Step {step_count}"))?;
+    wait_for_text(browser, "[data-testid=headline]", &format!("Step {step_count}"))
+}
 
+/// The time from an edit of a story's last step until its picture is painted.
+fn edit_of_last_step(browser: &Browser, head: &str, step_count: usize) -> Result<f64> {
+    open_story_in_editor(browser, head, step_count)?;
     let script = "const field = document.querySelector('[data-testid=editor-wait]');
         const shown = () => document.querySelector('[data-testid=fingerprint-0]').textContent;
         return (async () => {

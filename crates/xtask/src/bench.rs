@@ -132,6 +132,8 @@ const BUDGETS: &[Budget] = &[
         description: "an edit of a story of 50 steps, 12 stores and 100 regions",
         limit: "",
     },
+    Budget { row: "story-file", description: "ten steps saved as one HTML file", limit: "3 s" },
+    Budget { row: "story-file-large", description: "the same for 50 steps", limit: "3 s" },
     Budget { row: "page-memory", description: "memory: the incident in the page", limit: "64 MB" },
     Budget { row: "large-memory", description: "memory: 10,000 regions, native", limit: "600 MB" },
     Budget {
