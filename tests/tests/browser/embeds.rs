@@ -214,7 +214,7 @@ fn wrong_parameters_are_reported_before_the_simulation_loads() -> Result<()> {
     for expected in [
         "actions=<b>. Expected: switch, fail",
         "theme=blue. Expected: light, dark",
-        "open=x. Expected: the ID of a Region, or ranges",
+        "open=x. Expected: the ID of a Region, or the word \"ranges\"",
         "incident=y. Expected:",
         "poster. Expected: the complete code",
     ] {

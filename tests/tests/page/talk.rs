@@ -57,7 +57,7 @@ fn a_refusal_in_one_release_is_on_the_slide_with_that_release() -> Result<()> {
 fn long_answers_keep_the_lines_that_differ() -> Result<()> {
     let answer = last_answer(&talk("    pd-ctl store 3")?);
 
-    let (old, new) = answer.split_once("TiKV 8.5.8, lines that differ:").expect(&answer);
+    let (old, new) = answer.split_once("Lines that differ in TiKV 8.5.8:").expect(&answer);
     assert!(old.contains("Offline") && new.contains("\"Up\""), "{answer}");
     assert!(!answer.contains("\"address\""), "{answer}");
     Ok(())
