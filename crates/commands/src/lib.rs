@@ -9,7 +9,8 @@
 //!
 //! The folders are layers, and each imports only those before it:
 //!
-//! - `naming`: the names of hosts in texts about stores;
+//! - `naming`: the names of stores in texts;
+//! - `link_clauses`: the words for faults of the network;
 //! - `nodes`: the nodes that a name, a host or a group stands for;
 //! - `read`: words, flags, a shell's quoting, JSON, YAML and errors;
 //! - `request`: the parsed form of a line, as data;
@@ -34,6 +35,7 @@
 //! `OFFERS` to put it into a menu. The compiler asks for the arms that print the new request, and
 //! for its row in `line::recognize`. List a new module's tables in `line::catalog`.
 
+pub mod link_clauses;
 mod naming;
 mod nodes;
 mod read;

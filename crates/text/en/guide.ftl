@@ -63,7 +63,6 @@ verdict-unreported = { $count ->
    *[other] PD has no report of { $count } Regions
 }
 verdict-tables = { $count } tables
-verdict-two-stores = stores { $store } and { $second }
 
 ## The reason for a verdict, where it has room for only 17 letters
 
@@ -144,6 +143,7 @@ state-merged = Region { $region } was merged into Region { $target }
 state-recreated = Region { $region } is lost, and an empty one took its place
 state-healthy = the cluster is healthy
 guide-store = store { $store }
+guide-listed-stores = stores { $stores }
 guide-table = table { $name }
 guide-pair = { $first } and { $second }
 guide-stores = { $count ->

@@ -447,7 +447,7 @@ picture-was-not-found = Was not found
 picture-no-answer = No answer
 picture-answered-once = { $answer }: { $state }
 picture-answered-times = { $answer }, { $count } times
-picture-log-of-store = store { $from } about { $to }: { $repeats }
+picture-log-of-store = store { $from } about store { $to }: { $repeats }
 picture-log-repeats = { $count ->
     [one] once
    *[other] { $count } times

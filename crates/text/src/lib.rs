@@ -28,6 +28,7 @@ use std::fmt::Display;
 use std::sync::OnceLock;
 
 pub use brief::{rough_duration, short_list};
+pub use pattern::format as format_pattern;
 
 /// The Fluent files of one language that every program has, joined at compile time.
 macro_rules! common_files {
@@ -132,6 +133,16 @@ impl Lang {
             Lang::En => ", ",
             Lang::Zh => "、",
         })
+    }
+
+    /// A clause as the beginning of a sentence. A Chinese one may begin with a name, which stays.
+    pub fn capitalized(self, mut clause: String) -> String {
+        if self == Lang::En
+            && let Some(first) = clause.get_mut(..1)
+        {
+            first.make_ascii_uppercase();
+        }
+        clause
     }
 
     /// The Fluent sources of the language: the common texts, and those of reports.

@@ -8,7 +8,7 @@ type Arguments<'a> = [(&'a str, &'a dyn Display)];
 
 /// The pattern with its placeholders replaced and its selections decided. A placeholder without an
 /// argument is printed as its `$name`, so that tests notice it.
-pub(crate) fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
+pub fn format(pattern: &str, arguments: &Arguments<'_>) -> String {
     let mut out = String::with_capacity(pattern.len());
     let mut rest = pattern;
     while let Some(start) = rest.find('{') {

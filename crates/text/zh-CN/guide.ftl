@@ -35,7 +35,6 @@ verdict-offline = store { $store } 正在缩容（Offline）
 verdict-behind = { $count } 个 Region 有副本落后
 verdict-unreported = PD 没有 { $count } 个 Region 的上报信息
 verdict-tables = { $count } 张表
-verdict-two-stores = store { $store } 和 { $second }
 
 ## The reason for a verdict, where it has room for only 17 letters
 
@@ -107,6 +106,7 @@ state-merged = Region { $region } 已合并到 Region { $target }
 state-recreated = Region { $region } 已丢失，由空 Region 取代
 state-healthy = 集群状态正常
 guide-store = store { $store }
+guide-listed-stores = store { $stores }
 guide-table = { $name }
 guide-pair = { $first } 和 { $second }
 guide-stores = { $count } 个 store

@@ -407,7 +407,7 @@ picture-was-not-found = 当时找不到
 picture-no-answer = 无响应
 picture-answered-once = { $answer }：{ $state }
 picture-answered-times = { $answer }（已 { $count } 次）
-picture-log-of-store = store { $from } 查询 { $to }：{ $repeats }
+picture-log-of-store = store { $from } 查询 store { $to }：{ $repeats }
 picture-log-repeats = { $count } 次
 
 ## The large value of a contrast

@@ -2,12 +2,12 @@
 //! effect.
 
 use sim::command::MachineCommand;
-use sim::fault::{Links, MessageFault, MessageFaults};
 use sim::{Command, PdCommand, StoreId};
 use text::text;
 
 use crate::line::named::with_member_names;
 use crate::line::print::{command_line, machine_line};
+use crate::link_clauses::{delay_clause, message_fault_clause, route};
 use crate::naming::Naming;
 use crate::read::words::{List, Size, Span};
 use crate::request::Request;
@@ -25,6 +25,7 @@ pub fn reply(command: &sim::Command) -> &'static str {
 /// any other command.
 pub fn describe_command(command: &Command, naming: Naming<'_>) -> String {
     let lang = naming.lang;
+    let names = &|ids: &[StoreId]| naming.stores(ids);
     match command {
         Command::StopStores(stores) => text!(naming, "store-stopped", stores = List(stores)),
         Command::StartStores(stores) => text!(naming, "store-started", stores = List(stores)),
@@ -35,13 +36,17 @@ pub fn describe_command(command: &Command, naming: Naming<'_>) -> String {
         }
         Command::LoseDisk(store) => text!(naming, "disk-lost", store),
         Command::Machine(command) => describe_machine_command(command, naming),
-        Command::Cut(links) => text!(naming, "links-cut", links),
-        Command::Delay { links, by_ms } => describe_delay(links, *by_ms, naming),
+        Command::Cut(links) => text!(naming, "links-cut", route = route(links, names, lang)),
+        Command::Delay { links, by_ms } => {
+            lang.capitalized(delay_clause(links, *by_ms, names, lang))
+        }
         Command::SetMessageFaults { links, message_faults, percent } => {
-            describe_message_faults(links, *message_faults, *percent, naming)
+            lang.capitalized(message_fault_clause(links, *message_faults, *percent, names, lang))
         }
         Command::Heal(None) => lang.text("all-healed").to_owned(),
-        Command::Heal(Some(links)) => text!(naming, "links-healed", links),
+        Command::Heal(Some(links)) => {
+            text!(naming, "links-healed", route = route(links, names, lang))
+        }
         Command::SetLoad { writes_per_minute: 0, .. } => lang.text("writes-stopped").to_owned(),
         Command::SetLoad { .. } => lang.text("writes-started").to_owned(),
         Command::SetReads { reads_per_minute: 0, .. } => lang.text("reads-stopped").to_owned(),
@@ -103,31 +108,6 @@ fn describe_machine_command(command: &MachineCommand, naming: Naming<'_>) -> Str
         | MachineCommand::Tombstone { .. } => {
             text!(naming, "command-ran", command = machine_line(command, None))
         }
-    }
-}
-
-/// How long messages are delayed from now on, in a sentence.
-fn describe_delay(links: &Links, by_ms: u64, naming: Naming<'_>) -> String {
-    match by_ms {
-        0 => text!(naming, "links-not-delayed", links),
-        _ => text!(naming, "links-delayed", links, span = Span(by_ms)),
-    }
-}
-
-/// Which messages are faulty from now on, in a sentence.
-fn describe_message_faults(
-    links: &Links,
-    faults: MessageFaults,
-    percent: u64,
-    naming: Naming<'_>,
-) -> String {
-    let kind = faults.kind.map_or(String::new(), |kind| format!("{}, ", kind.name()));
-    let region = faults.region.map_or(String::new(), |region| format!("region {region}, "));
-    let messages = format!("{kind}{region}{}", naming.stores_in(links));
-    match faults.message_fault {
-        MessageFault::Drop => text!(naming, "messages-dropped", percent, of = messages),
-        MessageFault::Duplicate => text!(naming, "messages-duplicated", percent, of = messages),
-        MessageFault::Reorder => text!(naming, "messages-reordered", percent, of = messages),
     }
 }
 

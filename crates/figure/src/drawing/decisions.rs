@@ -232,7 +232,7 @@ pub(super) fn sentences(line: DecisionLine, naming: Naming<'_>) -> [String; 2] {
 fn speaker(line: DecisionLine, naming: Naming<'_>) -> String {
     match line.actor() {
         Node::Pd => "PD".to_owned(),
-        Node::Store(store) => format!("TiKV {}", naming.store(store)),
+        Node::Store(store) => naming.stores(&[store]),
     }
 }
 

@@ -595,7 +595,7 @@ impl ReleasePanel {
             return Vec::new();
         };
 
-        let names = TableNames::from_cluster(cluster);
+        let names = TableNames::from_view(&self.view);
         let causes_in =
             |lang| CausePath::new(events, event, &cluster.behaviors(), &names, lang).causes;
         let translations = causes_in(Lang::En).into_iter().zip(causes_in(Lang::Zh));

@@ -173,8 +173,9 @@ impl Model {
             });
         }
         let hosts = view::words::names::store_hosts(self.runs.cluster_view(place.cluster));
-        let [from, to] = [from, to].map(|id| hosts.naming(self.choices.lang).store(id));
-        let note = MenuNote::plain(&text!(self.choices.lang, "guide-cached", from, to));
+        let naming = hosts.naming(self.choices.lang);
+        let [from, to] = [from, to].map(|id| naming.store(id));
+        let note = MenuNote::plain(&text!(naming, "guide-cached", from, to));
         self.choices.overlays.show_note(format!("{from} → {to}"), note, place);
         Update::redraw()
     }

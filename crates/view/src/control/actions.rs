@@ -73,13 +73,13 @@ pub fn merged_actions(
     merged
 }
 
-/// The name of `entity`, such as `store 5` or `Region 52894 · store 5`. `None` is the whole
+/// The name of `entity`, such as `TiKV 5` or `Region 52894 · TiKV 5`. `None` is the whole
 /// cluster.
 pub fn entity_name(view: &ClusterView, entity: Option<EntityRef>, lang: Lang) -> String {
     // The ID stays beside a host's name, because commands need it.
     let store_name = |id| match view.matrix.store(id).and_then(|store| store.host_name.as_ref()) {
         Some(name) => format!("{name} (store {id})"),
-        None => format!("store {id}"),
+        None => crate::words::names::store_name(view, id, lang),
     };
     match entity {
         None => lang.text("menu-cluster").to_owned(),

@@ -155,13 +155,9 @@ impl Verdict {
 
     /// The reason in full, as a clause without a full stop.
     pub fn finding_text(&self, lang: Lang) -> String {
-        // The verdict also stands where there are no cards, as in the program's output.
         let naming = self.hosts.naming(lang);
         let names = |ids: &[StoreId]| match *ids {
-            [store] => text!(naming, "guide-store", store),
-            [store, second] => {
-                text!(naming, "verdict-two-stores", store, second = naming.store(second))
-            }
+            [_] | [_, _] => naming.stores(ids),
             _ => text!(lang, "guide-stores", count = ids.len()),
         };
         match (&self.cause, &self.harm, self.code) {

@@ -153,7 +153,7 @@ fn gist_label(gist: &Gist, naming: Naming<'_>) -> String {
         Gist::MergedInto(region) => text!(lang, "message-merged-into", region),
         Gist::Tombstone => plain("message-tombstone"),
         Gist::OtherRaft => plain("message-other"),
-        Gist::Several(topics) => capitalized(topic_list(topics, lang)),
+        Gist::Several(topics) => lang.capitalized(topic_list(topics, lang)),
 
         Gist::Leads { term } => text!(lang, "message-leads", term),
         Gist::Members { voters, is_joint: true, .. } => {
@@ -283,11 +283,4 @@ fn change_list(changes: &MemberChanges, naming: Naming<'_>) -> String {
 
 fn ids(ids: &[impl Display], lang: Lang) -> String {
     lang.list(&ids.iter().map(ToString::to_string).collect::<Vec<_>>())
-}
-
-fn capitalized(mut text: String) -> String {
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text
 }

@@ -1,9 +1,7 @@
 //! The names of faults, for the picture and the inspectors, with several wordings from the longest
-//! to the shortest. Also the clauses that say what a fault does to which links.
+//! to the shortest.
 
-use diagnosis::findings::tiflash::stages::StoreNames;
-use sim::StoreId;
-use sim::fault::{Links, MessageFault, MessageFaults, Node};
+use commands::link_clauses::exact_span;
 use text::{Lang, text};
 
 use crate::state::cluster_view::StatusInPd;
@@ -35,82 +33,6 @@ pub fn link_fault(fault: LinkFault, lang: Lang) -> Vec<String> {
             wordings.extend(texts(&["picture-link-slow", "picture-link-slow-short"], lang));
             wordings
         }
-    }
-}
-
-fn exact_span(ms: u64) -> String {
-    if ms.is_multiple_of(1_000) { format!("{} s", ms / 1_000) } else { format!("{ms} ms") }
-}
-
-/// Names one end of some links, such as `TiKV 1 and PD`.
-fn node_names(nodes: &[Node], names: StoreNames<'_>, lang: Lang) -> String {
-    let stores: Vec<StoreId> = nodes
-        .iter()
-        .filter_map(|node| match node {
-            Node::Store(store) => Some(*store),
-            Node::Pd => None,
-        })
-        .collect();
-    if stores.is_empty() {
-        "PD".to_owned()
-    } else if nodes.contains(&Node::Pd) {
-        text!(lang, "guide-pair", first = names(&stores), second = "PD")
-    } else {
-        names(&stores)
-    }
-}
-
-/// Names some links, such as `from TiKV 1 to TiFlash 503`.
-fn route(links: &Links, names: StoreNames<'_>, lang: Lang) -> String {
-    let [from, to] = [&links.from, &links.to].map(|nodes| node_names(nodes, names, lang));
-    if links.both_ways {
-        text!(lang, "fault-route-between", from, to)
-    } else {
-        text!(lang, "fault-route", from, to)
-    }
-}
-
-pub(crate) fn cut_clause(links: &Links, names: StoreNames<'_>, lang: Lang) -> String {
-    let [from, to] = [&links.from, &links.to].map(|end| node_names(end, names, lang));
-    if links.both_ways {
-        text!(lang, "cause-cut-off", from, to, count = links.from.len())
-    } else {
-        text!(lang, "cause-cut", from, to)
-    }
-}
-
-pub(crate) fn delay_clause(links: &Links, ms: u64, names: StoreNames<'_>, lang: Lang) -> String {
-    let route = route(links, names, lang);
-    if ms == 0 {
-        return text!(lang, "fault-delay-ended", route);
-    }
-    text!(lang, "fault-delay", route, delay = exact_span(ms))
-}
-
-/// Says which messages are dropped, duplicated or reordered, or with 0 `percent` no longer are.
-pub(crate) fn message_fault_clause(
-    links: &Links,
-    faults: MessageFaults,
-    percent: u64,
-    names: StoreNames<'_>,
-    lang: Lang,
-) -> String {
-    let route = route(links, names, lang);
-    let mut messages = match faults.kind {
-        Some(kind) => text!(lang, "fault-messages-of-kind", kind = kind.name()),
-        None => text!(lang, "fault-messages"),
-    };
-    if let Some(region) = faults.region {
-        messages = text!(lang, "fault-messages-of-region", messages, region);
-    }
-    if (1..100).contains(&percent) {
-        messages = text!(lang, "fault-messages-share", messages, percent);
-    }
-    match faults.message_fault {
-        _ if percent == 0 => text!(lang, "fault-messages-pass", messages, route),
-        MessageFault::Drop => text!(lang, "fault-dropped", messages, route),
-        MessageFault::Duplicate => text!(lang, "fault-duplicated", messages, route),
-        MessageFault::Reorder => text!(lang, "fault-reordered", messages, route),
     }
 }
 

@@ -25,9 +25,12 @@ pub(crate) fn store_name(view: &ClusterView, id: StoreId, lang: Lang) -> String 
 
 /// The names by which a cluster calls its nodes, for the texts that say "store 5" or "pd-1".
 pub fn store_hosts(view: &ClusterView) -> StoreHosts {
-    let stores = view.matrix.stores.iter();
-    let stores = stores.filter_map(|store| Some((store.id, store.host_name.clone()?))).collect();
-    StoreHosts { stores, pd: view.pd_names.clone() }
+    let all = &view.matrix.stores;
+    StoreHosts {
+        stores: all.iter().filter_map(|store| Some((store.id, store.host_name.clone()?))).collect(),
+        cards: all.iter().map(|store| (store.id, store.engine)).collect(),
+        pd: view.pd_names.clone(),
+    }
 }
 
 /// A store's name in a list, after `previous`. The engine is not repeated: `TiKV 1 and 2`.

@@ -440,7 +440,7 @@ fn draw_log_line(pen: &mut Pen<'_>, lookup: &ShownLookup) {
     if has_total {
         let [from, to] = [lookup.from, lookup.target].map(|id| pen.naming().store(id));
         let explained = [
-            text!(pen.lang, "picture-log-of-store", from, to, repeats),
+            text!(pen.naming(), "picture-log-of-store", from, to, repeats),
             text!(pen.lang, "picture-state-of", stores = format!("{from} → {to}"), state = repeats),
         ];
         let free_width = span.width - pen.text_width(first_clause, font) - 1.4 * em;

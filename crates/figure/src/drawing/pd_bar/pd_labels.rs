@@ -245,13 +245,13 @@ pub(crate) fn status_with_store_names(
     naming: Naming<'_>,
 ) -> Vec<String> {
     let lang = naming.lang;
-    let ids = columns.iter().flat_map(|column| &column.stores);
-    let stores: Vec<String> = ids.map(|id| naming.store(*id)).collect();
+    let ids: Vec<_> = columns.iter().flat_map(|column| &column.stores).copied().collect();
+    let stores: Vec<String> = ids.iter().map(|id| naming.store(*id)).collect();
     let (long, short) = match (columns, &stores[..]) {
         ([zone], _) if zone.is_lost_zone => {
             (text!(lang, "picture-stores-of", zone = zone.zone), zone.zone.clone())
         }
-        (_, [store]) => (format!("store {store}"), store.clone()),
+        (_, [store]) => (naming.stores(&ids), store.clone()),
         (_, [first, second]) => {
             (text!(lang, "picture-stores", count = 2), format!("{first},{second}"))
         }

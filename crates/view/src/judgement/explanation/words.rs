@@ -1,5 +1,6 @@
 //! Words harms and causes, as clauses without a capital letter or a full stop.
 
+use commands::link_clauses::{cut_clause, delay_clause, message_fault_clause};
 use diagnosis::findings::tiflash::stages::StoreNames;
 use diagnosis::words::{code_name, label_name};
 use sim::StoreId;
@@ -12,7 +13,6 @@ use super::cause::{Cause, LinkTrouble, StoreTrouble};
 use super::harm::{Harm, TiflashHarm};
 use crate::judgement::rules::UnmetRule;
 use crate::judgement::situation::{FailingRegions, Outage, OutageKind};
-use crate::words::faults::{cut_clause, delay_clause, message_fault_clause};
 use crate::words::names::{Naming, listed_stores, store_hosts, table_names};
 use crate::{ClusterView, Lang};
 

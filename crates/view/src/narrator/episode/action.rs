@@ -1,5 +1,6 @@
 //! Recognizes the user's action from its commands, and says in a clause what was done.
 
+use commands::link_clauses::cut_clause;
 use sim::command::MachineCommand;
 use sim::fault::{Links, Node};
 use sim::store::{StoreMeta, StoreStatus};
@@ -12,7 +13,6 @@ use text::text;
 
 use super::other_commands;
 use crate::state::cluster_view::{PdMember, StatusInPd, StoreView, TableView, TiupState};
-use crate::words::faults::cut_clause;
 use crate::words::names::{listed_stores, store_hosts, store_name};
 use crate::{ClusterView, Lang};
 

@@ -2,6 +2,7 @@
 //! disk. `plain.rs` adds the sentence below such a headline.
 
 use commands::ConfigChange;
+use commands::link_clauses::{delay_clause, message_fault_clause};
 use sim::command::{Halt, MachineCommand, Scheduler, TableCommand};
 use sim::placement::{Rule, RuleChange};
 use sim::setting::SchedulerKind;
@@ -9,7 +10,6 @@ use sim::{Command, PdCommand, StoreId};
 use text::text;
 
 use crate::state::cluster_view::{TableView, short_table_name};
-use crate::words::faults::{delay_clause, message_fault_clause};
 use crate::words::names::{listed_stores, store_name};
 use crate::{ClusterView, Lang};
 
