@@ -126,6 +126,8 @@ message-underway = on its way
 ## The picture
 sequence-subject = Messages about Region { $region }
 sequence-subject-short = Region { $region }
+sequence-subject-answer = PD's answer to the command
+sequence-subject-answer-short = PD's answer
 sequence-recording = Recording the messages…
 sequence-none = No messages since { $time }
 sequence-earlier = { $count ->

@@ -122,6 +122,8 @@ message-underway = 仍在途中
 ## The picture
 sequence-subject = Region { $region } 的消息
 sequence-subject-short = Region { $region }
+sequence-subject-answer = PD 对命令的答复
+sequence-subject-answer-short = PD 的答复
 sequence-recording = 正在记录消息…
 sequence-none = { $time } 以来没有消息
 sequence-earlier = 之前的 { $count } 条消息

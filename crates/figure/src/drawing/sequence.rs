@@ -65,7 +65,8 @@ pub(super) fn draw(pen: &mut Pen<'_>, panel: &SequencePanel) {
 
 /// A panel's rows as sentences, for screen readers.
 pub(super) fn describe(panel: &SequencePanel, lang: Lang) -> Vec<String> {
-    let mut sentences = vec![text!(lang, "sequence-subject", region = panel.region)];
+    let [subject, _] = subject(panel, lang);
+    let mut sentences = vec![subject];
     let Some(page) = &panel.page else { return sentences };
     for (_, _, item) in page.items() {
         sentences.push(sequence_notes::describe(item, page, page.sequence.hosts.naming(lang)));
@@ -78,14 +79,26 @@ pub(super) fn describe(panel: &SequencePanel, lang: Lang) -> Vec<String> {
     sentences
 }
 
+/// The long and the short title of a panel. A refused command may have caused no message at all.
+fn subject(panel: &SequencePanel, lang: Lang) -> [String; 2] {
+    let items = panel.page.as_ref().map(|page| page.items()).unwrap_or_default();
+    let has_answer = items.iter().any(|(_, _, item)| matches!(item, RowItem::Answer { .. }));
+    let has_arrow = items.iter().any(|(_, _, item)| matches!(item, RowItem::Arrow(_)));
+    if has_answer && !has_arrow {
+        let short = text!(lang, "sequence-subject-answer-short");
+        return [text!(lang, "sequence-subject-answer"), short];
+    }
+
+    let region = panel.region;
+    [text!(lang, "sequence-subject", region), text!(lang, "sequence-subject-short", region)]
+}
+
 /// Draws the release and the Region. A panel without a release begins with the Region.
 fn draw_head(pen: &mut Pen<'_>, panel: &SequencePanel) {
     let Pen { em, layout, lang, .. } = *pen;
     let content = layout.content;
     let y = layout.head.top + 0.7 * em;
-    let region = panel.region;
-    let subject =
-        [text!(lang, "sequence-subject", region), text!(lang, "sequence-subject-short", region)];
+    let subject = subject(panel, lang);
     let title_font = Font::normal(Color::Ink).bold().align_left().sized(1.1);
 
     let Some(heading) = &pen.panel.heading else {
