@@ -208,5 +208,5 @@ fn damaged_data_of_pd_is_named_by_the_line_before_the_last() {
     let report = crashed.short();
     assert!(report.contains(cause) && !report.contains("cluster start"), "{report}");
     let note = first_step(&crashed.masked(), Code::PdMemberDown).note(Lang::En);
-    assert!(note.contains("is damaged, so it fails at every start"), "{note}");
+    assert!(note.contains("is damaged, so that member fails at every start"), "{note}");
 }

@@ -239,7 +239,7 @@ fn an_interrupted_offline_repair_is_continued() {
 
 #[test]
 fn a_start_warns_if_an_offline_repair_may_have_given_up_the_store() {
-    let warning = "`tikv-ctl unsafe-recover` may have given it up. Never start a store";
+    let warning = "removed by unsafe recovery (`tikv-ctl unsafe-recover`). Never start such";
     let mut run = after(THREE, Release::V5_4_3, "stop store 1,2; wait 40s");
     assert!(!diagnosis_text(&mut run).contains(warning));
 

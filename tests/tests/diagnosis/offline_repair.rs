@@ -56,7 +56,7 @@ fn a_command_without_a_result_leaves_a_doubt() {
         let tried = two_stores_lost().with("notes.txt", transcript);
 
         tried.answers(START, Unknown, "may list this store as failed");
-        assert!(tried.short().contains("never start that store"), "{}", tried.short());
+        assert!(tried.short().contains("never start the named store"), "{}", tried.short());
     }
     // The number after `-r` is a Region.
     let other = COMMAND.replace("-s 4,5 -r 20", "-s 5 -r 4");

@@ -275,8 +275,8 @@ fn the_start_of_a_store_that_pd_does_not_list_has_a_caution() {
     let input = operator::read(&Situation::after(THREE, "wait 1s").files);
     let note = |id| DeployTask::Start(stores(&[id])).into_step(&input).note(Lang::En);
 
-    assert!(note(44).contains("Never start a store that was given up"));
-    assert!(!note(1).contains("given up"));
+    assert!(note(44).contains("Never start a store that was removed by unsafe recovery"));
+    assert!(!note(1).contains("removed by unsafe recovery"));
 }
 
 #[test]

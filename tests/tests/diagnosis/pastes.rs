@@ -32,7 +32,7 @@ fn a_common_error_is_explained_and_gets_the_one_file_to_save() {
     for (paste, meaning, file) in [
         (
             r#"Failed! [500] "cannot build operator for region with no leader""#,
-            "no operator can change it",
+            "so PD cannot change it",
             "> region.json",
         ),
         (r#""[PD:cluster:ErrNotBootstrapped]TiKV cluster""#, "no record of any", "> tikv-tail.log"),
