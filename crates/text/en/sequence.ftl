@@ -8,22 +8,22 @@ message-vote-request = Vote for me in term { $term }
 message-vote-granted = You have my vote
 message-vote-refused = Vote refused
 message-first-entry = First entry of term { $term }
-message-write = A write, as entry { $index }
+message-write = Append write { $index }
 message-entries = Entries { $first } to { $last }
-message-commit = No entries, committed up to { $index }
-message-change-entry = Entry: { $changes }
+message-commit = Entries up to { $index } are committed
+message-change-entry = Member change: { $changes }
 message-split-entry = Entry: split off Region { $regions }
 message-prepare-merge = Entry: prepare to merge into { $region }
 message-commit-merge = Entry: merge in Region { $region }
 message-rollback-merge = Entry: cancel the merge
 message-compact-log = Entry: compact the log
 message-appended = I have the log up to { $index }
-message-append-refused = I lack the entries before those
+message-append-refused = I am missing earlier entries
 message-newer-term = I am in term { $term }
 message-heartbeat = Heartbeat
-message-heartbeat-answer = Answer to the heartbeat
+message-heartbeat-answer = Heartbeat reply
 message-snapshot = Snapshot up to entry { $index }
-message-timeout-now = Take over: campaign now
+message-timeout-now = Take over: start an election
 message-hibernate-request = May we hibernate?
 message-hibernate-answer = We may hibernate
 message-want-rollback = Cancel the merge
@@ -33,48 +33,48 @@ message-tombstone = You are no longer a member
 message-other = Raft message
 
 ## Changes of members
-message-change-voter = { $stores } as voter
-message-change-learner = { $stores } as learner
-message-change-remove = remove { $stores }
+message-change-voter = store { $stores } as voter
+message-change-learner = store { $stores } as learner
+message-change-remove = remove store { $stores }
 message-change-leave-joint = leave the joint state
 
 ## Between a leader and PD
 message-leads = I lead in term { $term }
-message-voters = Voters { $voters }
-message-voters-and-learners = Voters { $voters }; learners { $learners }
-message-joint = Joint state, to end with voters { $voters }
+message-voters = Voters on stores { $voters }
+message-voters-and-learners = Voters: stores { $voters }. Learners: stores { $learners }
+message-joint = Changing the voters to stores { $voters }
 message-new-range = New range, version { $version }
-message-down-peers = Members down: { $stores }
+message-down-peers = Replicas down on store { $stores }
 message-region-heartbeat = Region heartbeat, version { $version }
-message-add-learner = Add a learner on { $store }
-message-change-order = Order: { $changes }
-message-transfer-order = Hand over to { $store }
+message-add-learner = Add a learner on store { $store }
+message-change-order = Change members: { $changes }
+message-transfer-order = Hand over to store { $store }
 message-split-order = Split the Region
 message-merge-order = Merge into Region { $region }
-message-ask-split = IDs for a split?
+message-ask-split = May I have IDs for a split?
 message-split-ids = New Region: { $regions }
-message-split-refused = No IDs now
+message-split-refused = No, you cannot split now
 
 ## Unsafe recovery
 message-report = Report: my log ends at { $index }
 message-forced-report = Report: forced leader, log ends at { $index }
 message-no-replica = Report: I have no replica
-message-plan-report = Plan: just report
+message-plan-report = Plan: only send a report
 message-plan-force = Plan: lead without a majority
-message-plan-exit = Plan: stop forcing, and report
+message-plan-exit = Plan: end forced leadership, report
 message-plan-destroy = Plan: destroy your replica
-message-plan-demote = Plan: demote failed members on { $stores }
-message-plan-demote-none = Plan: demote failed members, none listed
-message-plan-create = Plan: create the Region, empty
+message-plan-demote = Plan: demote failed members on store { $stores }
+message-plan-demote-none = Plan: demote failed members (empty list)
+message-plan-create = Plan: create an empty Region
 
 ## Lookups of addresses
 message-lookup = { $count ->
     [one] Address of store { $stores }?
-   *[other] Addresses of { $stores }?
+   *[other] Addresses of stores { $stores }?
 }
 message-address = { $count ->
     [one] The address of store { $stores }
-   *[other] The addresses of { $stores }
+   *[other] The addresses of stores { $stores }
 }
 message-not-found = { $count ->
     [one] Store { $stores } not found
@@ -86,20 +86,20 @@ message-is-tombstone = { $count ->
 }
 message-ask-stores = Which stores are there?
 message-all-stores = The list of all stores
-message-ask-member = Is the member on { $store } gone?
+message-ask-member = Is the member on store { $store } gone?
 
 ## Arrows with several messages
 message-topic-heartbeats = heartbeats
 message-topic-entries = log entries
-message-topic-votes = votes
+message-topic-votes = vote messages
 message-topic-snapshots = snapshots
-message-topic-lookups = lookups
-message-topic-recovery = recovery
-message-topic-others = others
-message-count = { $label } · { $count } times
+message-topic-lookups = address lookups
+message-topic-recovery = recovery messages
+message-topic-others = other messages
+message-count = { $label } (sent { $count } times)
 message-repeated = sent again and again
 message-repeated-with-fate = sent again and again; { $fate }
-message-count-ongoing = { $label } · { $count } times so far
+message-count-ongoing = { $label } ({ $count } times so far)
 
 ## Why a message had no effect
 message-drop-link-cut = link cut
@@ -114,7 +114,7 @@ message-drop-paused = paused by DR Auto-Sync
 message-drop-canceled = canceled by the leader
 message-drop-destroyed = replica destroyed
 message-drop-no-peer = no replica there
-message-drop-sender-removed = sender is no member
+message-drop-sender-removed = sender is not a member
 message-drop-overlap = another Region has the keys
 message-drop-outdated = order outdated
 message-drop-busy = busy with an earlier plan
@@ -144,7 +144,7 @@ sequence-routine = { $count ->
    *[other] { $count } routine messages
 }
 sequence-routine-with-topics = { $messages }: { $topics }
-sequence-fold = Fold the routine messages
+sequence-fold = Hide the routine messages
 sequence-spoken = { $time }, { $from } to { $to }: { $label }
 sequence-spoken-differs = { $message }, differs between the releases
 sequence-with-fate = { $label } ({ $fate })
@@ -154,7 +154,7 @@ sequence-earlier-rows = Earlier
 sequence-later-rows = Later
 
 ## The picture of a decision
-sequence-command = The operator's command
+sequence-command = The administrator's command
 sequence-answer-to = Answer to { $command }
 sequence-accepted = Accepted
 sequence-refused = Refused
@@ -174,8 +174,8 @@ sequence-arrived = sent at { $time }, arrived { $ms } ms later
 sequence-discarded = sent at { $time }, dropped on arrival: { $reason }
 sequence-lost = sent at { $time }, never arrived: { $reason }
 sequence-not-arrived = sent at { $time }, still on its way
-sequence-trigger = sent on receiving { $name } from { $sender }
-sequence-proposed = Our proposal, in no release
+sequence-trigger = triggered by { $name } from { $sender }
+sequence-proposed = Our proposal, not in any release
 sequence-position = { $number } of { $count }
 sequence-previous = Previous message of this arrow
 sequence-next = Next message of this arrow

@@ -8,7 +8,7 @@ message-vote-request = 请在任期 { $term } 投票给我
 message-vote-granted = 我投票给你
 message-vote-refused = 拒绝投票
 message-first-entry = 任期 { $term } 的第一条日志
-message-write = 一次写入，日志 { $index }
+message-write = 追加写入 { $index }
 message-entries = 日志 { $first } 至 { $last }
 message-commit = 无新日志，已提交至 { $index }
 message-change-entry = 日志：{ $changes }
@@ -33,22 +33,22 @@ message-tombstone = 你已不是成员
 message-other = Raft 消息
 
 ## Changes of members
-message-change-voter = { $stores } 作为 Voter
-message-change-learner = { $stores } 作为 Learner
-message-change-remove = 移除 { $stores }
+message-change-voter = store { $stores } 作为 Voter
+message-change-learner = store { $stores } 作为 Learner
+message-change-remove = 移除 store { $stores }
 message-change-leave-joint = 退出 joint 状态
 
 ## Between a leader and PD
 message-leads = 我是任期 { $term } 的 Leader
-message-voters = Voter { $voters }
-message-voters-and-learners = Voter { $voters }；Learner { $learners }
+message-voters = Voter：store { $voters }
+message-voters-and-learners = Voter：store { $voters }；Learner：store { $learners }
 message-joint = joint 状态，结束后的 Voter 为 { $voters }
 message-new-range = 新的范围，version { $version }
-message-down-peers = 失联的成员：{ $stores }
+message-down-peers = 失联的成员：store { $stores }
 message-region-heartbeat = Region 心跳，version { $version }
-message-add-learner = 在 { $store } 上添加 Learner
+message-add-learner = 在 store { $store } 上添加 Learner
 message-change-order = 指令：{ $changes }
-message-transfer-order = 把 Leader 转移给 { $store }
+message-transfer-order = 把 Leader 转移给 store { $store }
 message-split-order = 分裂该 Region
 message-merge-order = 合并到 Region { $region }
 message-ask-split = 请分配分裂所需的 ID
@@ -63,7 +63,7 @@ message-plan-report = 计划：只需上报
 message-plan-force = 计划：没有多数派也要担任 Leader
 message-plan-exit = 计划：退出强制 Leader 并上报
 message-plan-destroy = 计划：销毁你的副本
-message-plan-demote = 计划：降级 { $stores } 上的故障成员
+message-plan-demote = 计划：降级 store { $stores } 上的故障成员
 message-plan-demote-none = 计划：降级故障成员，列表为空
 message-plan-create = 计划：创建空的 Region
 
@@ -82,7 +82,7 @@ message-is-tombstone = { $count ->
 }
 message-ask-stores = 有哪些 store？
 message-all-stores = 所有 store 的列表
-message-ask-member = { $store } 上的成员已经不在了吗？
+message-ask-member = store { $store } 上的成员已经不在了吗？
 
 ## Arrows with several messages
 message-topic-heartbeats = 心跳
@@ -92,10 +92,10 @@ message-topic-snapshots = 快照
 message-topic-lookups = 地址查询
 message-topic-recovery = 恢复
 message-topic-others = 其他
-message-count = { $label } · { $count } 次
+message-count = { $label }（发送 { $count } 次）
 message-repeated = 反复发送
 message-repeated-with-fate = 反复发送；{ $fate }
-message-count-ongoing = { $label } · 已 { $count } 次，仍在继续
+message-count-ongoing = { $label }（已发送 { $count } 次，仍在继续）
 
 ## Why a message had no effect
 message-drop-link-cut = 链路中断

@@ -39,6 +39,6 @@ fn a_frame_opens_on_the_messages_of_a_region() -> Result<()> {
     browser.visit("../live.html?sequence=60")?;
     browser.click_at(".poster-cover .poster-start")?;
     wait_for_text(&browser, DRAWN, "Messages about Region 60")?;
-    wait_for_text(&browser, DRAWN, "A write, as entry")?;
+    wait_for_text(&browser, DRAWN, "Append write")?;
     ensure_no_errors(&browser)
 }

@@ -31,7 +31,7 @@ fn replica_states(drawing: &Drawing) -> Vec<ReplicaState> {
 fn a_leader_that_is_cut_off_still_thinks_it_leads_before_and_after_the_election() {
     let just_cut = Play::after(&format!("{ISOLATE_1}; wait 3s"));
     let texts = just_cut.texts(CLOSE);
-    assert!(texts.contains("Stranded leader | still thinks it leads"), "{texts}");
+    assert!(texts.contains("No majority | still thinks it leads"), "{texts}");
 
     // Only a hibernated leader stays one: the others notice that their majority is gone.
     let play = Play::after(&format!("wait 1m; {ISOLATE_1}; wait 2m"));

@@ -277,7 +277,7 @@ fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes()
     assert!(play.texts(CLOSE).contains("Region 60 | of table stock"), "{}", play.texts(CLOSE));
     // The table `orders` has an index too, but no TiFlash replica.
     let texts = play.texts(ZoomLevel::Cluster);
-    assert_eq!(texts.matches("index: on TiKV only").count(), 1, "{texts}");
+    assert_eq!(texts.matches("index, not on TiFlash").count(), 1, "{texts}");
 }
 
 #[test]

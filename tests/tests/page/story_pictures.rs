@@ -101,7 +101,7 @@ title en Stop a node
 fn a_verdict_says_when_a_scale_in_is_stuck_and_counts_regions_once() {
     let scale_in = play_story("pd-10350");
     let verdict = scale_in.steps[2].panels[0].verdict.text(Lang::En);
-    assert!(verdict.contains("store 4 stays Offline"), "{verdict}");
+    assert!(verdict.contains("TiKV 4 stays Offline"), "{verdict}");
 
     let file = "scenario outage\nstore 1,2,3 tikv\ntable shop.orders regions 4\n\n\
         step\n    stop store 1,2\n    wait 30s\n";
@@ -219,7 +219,7 @@ mod slow {
     #[test]
     fn a_canceled_snapshot_is_drawn_only_in_the_release_that_cancels_it() {
         let story = play_story("tikv-18872");
-        assert_drawn(&story.steps[0], SceneFormat::Wide, &["the leader has deleted entries"]);
+        assert_drawn(&story.steps[0], SceneFormat::Wide, &["the leader has deleted the entries"]);
         let step = &story.steps[1];
         assert_eq!(count_parts(step, "delivery"), [2, 0]);
         assert_drawn(step, SceneFormat::Wide, &["100 snapshots canceled"]);
@@ -314,7 +314,7 @@ mod slow {
                 2,
                 "{format:?}"
             );
-            assert_drawn(&story.steps[6], format, &["listed, so I added none"]);
+            assert_drawn(&story.steps[6], format, &["so I did not replace it"]);
         }
         assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
         assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);

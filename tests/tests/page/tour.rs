@@ -208,7 +208,7 @@ fn the_releases_part_and_join_without_colliding() {
 fn the_second_act_counts_the_same_lookups_and_ends_them() {
     for pause in [0, 40 * SECOND] {
         let (run, beats) = clicked("tour-lookups", pause);
-        assert_shows(&beats[1][0], &["Where is store 502?", "Not found", "Zone dc1"], pause);
+        assert_shows(&beats[1][0], &["Where is TiFlash 502?", "Not found", "Zone dc1"], pause);
         assert_shows(&beats[2][0], &["[ERROR] [\"resolve store address failed\"]"], pause);
         assert_shows(&beats[2][1], &["[WARN] [\"store is not found in PD"], pause);
         assert!(views(&run)[0].tables[0].is_tiflash_ready(), "the lookups keep no replica away");
