@@ -59,18 +59,18 @@ start-again = Start over
 steps-to-try = What you can try
 steps-diverge = The releases diverge here
 steps-setup = Prepare the cluster
-steps-solutions = What repairs it, and what does not
+steps-solutions = What repairs it and what does not
 goal-available = The TiFlash replicas of { $table } are available according to TiDB
 goal-all-led = All Regions have a leader
 goal-no-learners = No Region of { $table } has a learner
 goal-recovery-finished = Unsafe recovery has finished
 goal-healthy = { $table } is healthy: PD finds all rows, and all replicas are up to date
 goal-no-dead-peer = No dead replica is listed as a member
-goal-disconnected = Disconnected from PD: store { $stores }
+goal-disconnected = PD marks store { $stores } as Disconnected
 goal-no-orphaned-loop = No store looks up addresses that it no longer needs
 goal-met = Done:
 goal-open = To do:
-goal-harm = Harmed:
+goal-harm = Damage:
 exercise-needs-release = The exercise is paused: it needs TiKV { $release }. Your commands are kept.
 exercise-resume = Switch back
 exercise-goal = Goal: { $goals }
@@ -79,8 +79,8 @@ goal-no-replica = no replica is set
 goal-progress = done in { $done } of { $all } Regions
 site-exercise = Your turn
 exercise-how = To change the cluster, select a store, a table or a replica, or enter a command.
-goal-blocked = dead members are in the way
-exercise-idle = PD is doing nothing now, and a goal is still open. Is something missing, or does it take more time?
+goal-blocked = blocked by dead members
+exercise-idle = PD is idle, and a goal is not met yet. You may need another command, or more time.
 exercise-target = Your commands run in { $clusters }.
 exercise-stopped = Store { $store } is stopped
 exercise-lost-writes = Acknowledged writes are lost
@@ -99,7 +99,7 @@ exercise-solved = { $count ->
 exercise-link = The link contains every command that you used.
 recovery = unsafe recovery
 matrix = Regions by store
-matrix-part = { $count } of { $total } Regions, by store. Those in trouble come first.
+matrix-part = { $count } of { $total } Regions, by store. Regions with problems come first.
 show-as-picture = Show as a picture
 show-as-table = Show as a table
 region = Region
@@ -120,7 +120,7 @@ clusters-diverge = The clusters diverge here
 cluster-own-commands = got different commands
 focus-past = Earlier, at { $time }:
 focus-to-end = Back to the end
-focus-step-playing = This step is under way. The picture shows how far it has come.
+focus-step-playing = This step is still running. The picture shows its progress.
 focus-step-altered = You have changed this run, so the steps may not do what their titles say.
 focus-step-refused = This step’s `{ $command }` was refused.
 focus-event-refused = { $event } (refused in { $releases })
@@ -128,24 +128,24 @@ focus-event-only = This happened only in { $clusters }. { $cause }
 focus-cause-in = In { $release }: { $cause }
 diverge-commands = You ran different commands in the clusters.
 diverge-commands-here = The commands differ from here
-diverge-commands-sentence = Only { $release } got `{ $command }`. From here on, a difference says nothing about the releases.
+diverge-commands-sentence = Only { $release } got `{ $command }`. Later differences may come from that command, not from the releases.
 diverge-dead = { $count ->
-    [one] The releases diverge: { $release } keeps a dead learner listed.
-   *[other] The releases diverge: { $release } keeps { $count } dead learners listed.
+    [one] The releases diverge: { $release } keeps a dead learner as a member.
+   *[other] The releases diverge: { $release } keeps { $count } dead learners as members.
 }
 diverge-dead-sentence = { $count ->
     [one] Region { $region } has lost its learner on { $stores }. Only { $other } has removed it from the list of members.
    *[other] Region { $region } has lost its learners on { $stores }. Only { $other } has removed them from the list of members.
 }
-diverge-over = The releases diverge over { $subject }.
+diverge-over = The releases diverge in what happens to { $subject }.
 diverge-recovery = The releases diverge in unsafe recovery.
 diverge-lookups = The releases diverge when an address lookup fails.
 diverge-side = In { $release }: { $event }.
 diverge-first-side = At { $time } in { $release }: { $event }.
 diverge-side-not = In { $release }, this did not happen at that time.
 diverge-details = { $event }, but with different details in each release.
-diverge-shown-later = The difference began at { $began }, and is shown at { $shown }.
-beliefs = Members of the Region, by source
+diverge-shown-later = The difference began at { $began } and is shown at { $shown }.
+beliefs = The Region's members, according to each source
 belief-leader = leader
 belief-pd = PD cache
 belief-disk = disk
@@ -168,7 +168,7 @@ to-newest = Latest
 console = Console
 console-shrink = Shrink
 console-grow = Enlarge
-drawer-fold = Fold
+drawer-fold = Collapse
 console-hint = Type a command
 console-clusters = Run in
 console-run = Run
@@ -228,7 +228,7 @@ run-kept = Your run of “{ $title }” was saved
 run-drill-kept = Your drill was saved. Opening it in the lab shows its cause
 runs-download = Download all runs
 runs-unsaved = Your work is not saved: the browser’s storage is full or blocked. Download it before you reload or close this tab
-runs-unreadable = { $count } of your saved runs cannot be read. The text is kept, and is part of the download. Reason: { $reason }
+runs-unreadable = { $count } of your saved runs cannot be read. Their text is kept and is included in the download. Reason: { $reason }
 runs-remove = Remove unreadable runs
 runs-damaged = the text is incomplete or damaged
 runs-crashing = the page stopped working three times in a row
@@ -250,7 +250,7 @@ key-tick = Back or forward one tick (1 s)
 key-command = Previous or next command
 key-failure = Next failure. With Shift: previous failure
 key-divergence = Where the clusters diverge
-key-now = Start or latest moment
+key-now = Go to the start or the latest moment
 key-speed = Speed, from slowest to fastest
 key-step = Next step of the incident
 key-bookmark = Add or remove a bookmark
@@ -277,7 +277,7 @@ inspect-epoch = Region epoch (version · conf_ver)
 inspect-epoch-leader = leader
 inspect-epoch-pd = PD
 inspect-no-leader = no leader
-inspect-raft-state = Raft state of each peer
+inspect-raft-state = Raft state of each replica
 inspect-raft-role = role
 inspect-term = term
 inspect-vote = vote
@@ -288,7 +288,7 @@ inspect-no-data = no data
 inspect-not-running = not running
 inspect-no-peer = no such peer
 inspect-conf-pending = membership change pending
-inspect-progress = Progress tracked by the leader
+inspect-progress = Each replica's progress, as the leader sees it
 inspect-paused = paused
 inspect-silent = no response
 inspect-configuration = Configuration
@@ -350,7 +350,7 @@ inspect-all-agree = No differences
 inspect-pd-has = PD
 inspect-leader-has = leader
 inspect-rules = Placement rules
-inspect-wants = peers required
+inspect-wants = replicas required
 inspect-operators = Operators
 inspect-step = step
 inspect-repairs = Blocked repairs
@@ -385,8 +385,8 @@ inspect-queries = TiFlash queries
 inspect-answered = succeeded
 inspect-lost = lost writes
 inspect-no-clients = No client requests. To generate load, enter “load all 1/s” in the console.
-inspect-safety = Safety: always holds
-inspect-liveness = Liveness: eventually holds
+inspect-safety = Safety: must always hold
+inspect-liveness = Liveness: must hold eventually
 inspect-holds = holds
 inspect-broken = violated
 inspect-not-now = not yet
@@ -400,7 +400,7 @@ inspect-differs = The clusters differ
 inspect-show = Show details
 inspect-differs-in = The clusters differ in { $rows }
 inspect-fold-differs = { $title } (differs)
-inspect-differs-in-folds = The clusters differ only in the folded details
+inspect-differs-in-folds = The clusters differ only in the collapsed details
 inspect-not-listed = not listed
 inspect-on-disk = on disk, not running
 inspect-cache-empty = The cache is empty.
@@ -419,45 +419,45 @@ inspect-similar-events = { $count ->
    *[other] { $count } similar events
 }
 summary-region-of = Region { $region } of { $table }
-summary-absent = It does not exist at this moment.
+summary-absent = This Region does not exist at this moment.
 summary-voters = { $total ->
     [one] { $working } of { $total } voter
    *[other] { $working } of { $total } voters
 }
-summary-leads = { $leader } leads, with { $voters } working.
+summary-leads = { $leader } is the leader, with { $voters } working.
 summary-leads-alone = Writes fail: with { $voters } working, there is no majority. { $leader } still thinks it leads.
-summary-leads-cut-off = Writes fail. { $leader } still thinks it leads, but cannot reach a majority. The other voters can elect a new one.
+summary-leads-cut-off = Writes fail. { $leader } still thinks it leads, but cannot reach a majority. The other voters can elect a new leader.
 summary-leads-writes-fail = Writes fail. { $leader } is the leader, with { $voters } working.
 summary-no-leader-yet = No leader is elected yet, with { $voters } working.
-summary-no-majority = It has no leader. With { $voters } working, there is no majority to elect one.
+summary-no-majority = The Region has no leader. With { $voters } working, there is no majority to elect one.
 summary-store = { $count ->
-    [one] { $process }, and { $record }. It is a member of { $count } Region.
-   *[other] { $process }, and { $record }. It is a member of { $count } Regions, and the leader of { $leaders } of them.
+    [one] { $process }, and { $record }. It has a replica of { $count } Region.
+   *[other] { $process }, and { $record }. It has replicas of { $count } Regions and leads { $leaders } of them.
 }
 summary-store-thinks-it-leads = { $count ->
     [one] { $sentence } It still thinks it leads { $count } Region.
    *[other] { $sentence } It still thinks it leads { $count } Regions.
 }
-summary-store-faults = It has a problem: { $faults }. { $sentence }
-summary-store-runs = It runs
-summary-store-waits = It is starting
-summary-store-stopped = It is stopped
-summary-store-paused = It is paused
-summary-store-lost-machine = Its machine is gone for good
-summary-store-lost-disk = It has lost its disk
+summary-store-faults = The store has a problem: { $faults }. { $sentence }
+summary-store-runs = The store is running
+summary-store-waits = The store is starting
+summary-store-stopped = The store is stopped
+summary-store-paused = The store is paused
+summary-store-lost-machine = The store's machine is gone for good
+summary-store-lost-disk = The store has lost its disk
 summary-store-status = PD shows it as { $status }
 summary-store-no-record = PD has no record of it
 summary-store-no-pd = PD does not answer
-summary-pd-down = PD does not serve, so it repairs and moves nothing.
-summary-pd-recovers = PD is up, and is running an unsafe recovery.
+summary-pd-down = PD is unavailable, so no replica is repaired or moved.
+summary-pd-recovers = PD is up and is running an unsafe recovery.
 summary-pd-repairs-off = PD is up, but a setting keeps it from repairing Regions.
 summary-pd-blocked = PD is up, but cannot make every repair that is needed.
-summary-pd-idle = PD is up, and is moving no replica or leader.
+summary-pd-idle = PD is up and is not moving any replica or leader.
 summary-pd-operators = { $count ->
-    [one] PD is up, and is running { $count } operator.
-   *[other] PD is up, and is running { $count } operators.
+    [one] PD is up and is running { $count } operator (a change to a Region).
+   *[other] PD is up and is running { $count } operators (changes to Regions).
 }
-summary-recovery-idle = PD knows of no unsafe recovery.
+summary-recovery-idle = PD has no record of an unsafe recovery.
 summary-recovery-finished = The last unsafe recovery has finished.
 summary-recovery-failed = The last unsafe recovery has failed.
 summary-recovery-runs = An unsafe recovery is running: { $stage }.
@@ -489,12 +489,12 @@ view = View
 
 share = Share
 share-intro = Nothing is uploaded.
-share-has-names = The link, the picture and the files contain the names of your hosts, labels and tables.
+share-has-names = The link, the picture and the files contain your host names, labels and table names.
 share-destination = The link opens
 share-moment = This moment
-share-moment-hint = They see what you see, and go on from there.
+share-moment-hint = Others see what you see and can continue from there.
 share-start = The start
-share-start-hint = They cause the bug themselves.
+share-start-hint = Others cause the bug themselves.
 share-more = More: save the run, export, open a file
 share-paused = The shared run is paused
 share-resume = Resume the paused run
@@ -527,7 +527,7 @@ share-link-too-long = { $characters } characters. Some mail and chat programs cu
 
 ## Why
 
-why-cache-log = A store asks PD for the address of another store, and caches the answer. Its latest log lines about this address:
+why-cache-log = A store asks PD for the address of another store and caches the answer. These are its latest log lines about this address:
 why-because = because
 why-nothing = There is nothing to explain yet. Make something fail, or select a Region, a store or an event.
 why-in = In { $clusters }
@@ -546,34 +546,34 @@ why-details = The chain of causes
 why-details-with-log = The chain of causes and the log
 why-state = { $state }.
 why-at = At { $time }: { $event }
-why-was-left-listed = Unsafe recovery left the dead learner on store { $store } listed in Region { $region }
+why-was-left-listed = Unsafe recovery left the dead learner on store { $store } in the member list of Region { $region }
 why-was-down = The replica of Region { $region } on store { $store } was reported as down
 why-was-blocked = PD could not repair Region { $region }
 why-was-paused = Store { $store } was paused
 why-was-scheduled = PD created operator { $name } for Region { $region }
-why-was-given-up = Store { $store } got no address for store { $target }, and gave up
-why-was-asking = Store { $store } got no address for store { $target }, and kept asking
+why-was-given-up = Store { $store } got no address for store { $target } and stopped asking
+why-was-asking = Store { $store } got no address for store { $target } and kept asking
 why-is-leaderless = Region { $region } has lost its leader
 why-is-leader = Store { $store } was elected to lead Region { $region }
 why-is-force-leader = Store { $store } was made the leader of Region { $region } without a majority
 why-is-listed = Region { $region } still lists a replica on store { $store } that does not answer
 why-is-counted = TiDB counts the TiFlash replicas of { $table } as { $percent }% complete
-why-is-few-stores = PD has too few stores for the replicas that are wanted
+why-is-few-stores = There are too few stores for the required number of replicas
 why-is-created = Store { $store } got a new replica of Region { $region }
-why-is-copied = Store { $store } received a copy of the data of Region { $region }
+why-is-copied = Store { $store } received a snapshot of Region { $region }
 why-is-destroyed = Store { $store } has deleted its replica of Region { $region }
 why-is-changed = The list of replicas of Region { $region } has changed
 why-is-changing = PD began to change Region { $region }
-why-is-not-changing = PD’s change of Region { $region } has ended
+why-is-not-changing = PD’s change to Region { $region } has ended
 why-is-lost = Region { $region } lost writes that it had confirmed
 why-is-blocked = PD cannot repair Region { $region }: { $reason }
 why-is-asking = Store { $store } keeps asking for the address of store { $target }, but PD has no record of that store
-why-is-given-up = Store { $store } has given up on store { $target }, because PD had no record of that store
-why-root-destroyed-learner = The root cause is a bug of this release: unsafe recovery deleted a TiFlash replica, but left it on the Region’s list.
-why-root-failed-learner = The root cause is a bug of this release: unsafe recovery left a dead TiFlash replica on the Region’s list.
+why-is-given-up = Store { $store } has stopped trying to reach store { $target }, because PD had no record of that store
+why-root-destroyed-learner = The root cause is a bug in this release: unsafe recovery deleted a TiFlash replica but left it in the Region’s member list.
+why-root-failed-learner = The root cause is a bug in this release: unsafe recovery left a dead TiFlash replica in the Region’s member list.
 why-root-event = It began with this: { $cause }.
 why-root-none = No earlier event is recorded as its cause.
-why-fix-unknown-store = No release ends such lookups safely. 8.5.7 blacklists the unknown store (tikv#18023), which can cause an outage, so 8.5.8 keeps asking (tikv#19993). The proposed fix stops once no Region has a member there.
+why-fix-unknown-store = No release stops these lookups safely. 8.5.7 blacklists the unknown store (tikv#18023), but that can cause an outage, so 8.5.8 keeps asking again (tikv#19993). With the proposed fix, the lookups stop once no Region has a member on that store.
 why-fix-tombstone = With the fix (tikv#9593), a store stops asking as soon as PD answers “Tombstone”.
-why-fix-dead-learners = The fix for pd#9624 and tikv#18440 has two halves: PD names a destroyed learner as failed (pd#9554), and TiKV removes the learners that PD names (tikv#18760).
+why-fix-dead-learners = The fix for pd#9624 and tikv#18440 has two parts. PD reports a destroyed learner as failed (pd#9554), and TiKV removes the learners that PD reports (tikv#18760).
 why-compare = Compare all releases

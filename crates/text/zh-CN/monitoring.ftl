@@ -14,7 +14,7 @@ alerts-facts = { $nodes } · 始于 { $time }
 monitoring-more = 另有 { $more } 个
 
 chart-stores = PD 眼中的异常 store
-chart-regions = 含异常 peer 的 Region 数
+chart-regions = 含异常副本的 Region 数
 chart-leaders = PD 记录的 leader 数
 chart-latency = 写入延迟 P99
 chart-errors = 每分钟失败的语句数

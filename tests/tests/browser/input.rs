@@ -10,7 +10,7 @@ fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<(
     let browser = Browser::open()?;
     let before = state(&browser)?;
     browser.test_id("console-input")?.send_keys(&format!("stop store 77{ENTER}"))?;
-    wait_for_text(&browser, "[data-testid=console-output]", "no store 77 here")?;
+    wait_for_text(&browser, "[data-testid=console-output]", "this cluster has no store 77")?;
     ensure!(state(&browser)? == before, "a refused command has changed a cluster");
     Ok(())
 }

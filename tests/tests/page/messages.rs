@@ -86,7 +86,7 @@ fn a_hint_fits_each_cause_of_its_refusal() {
         (pd_with_data.to_owned(), "`--alloc-id` is for an empty PD"),
         (format!("{policy} PRIMARY_REGION=\"x\" REGIONS=\"y,z\";"), "must include the `PRIMARY"),
         (format!("{policy} REGIONS=\"x\" CONSTRAINTS=\"[+zone=a]\";"), "excludes `REGIONS`"),
-        ("stop store 1; add store 6 tikv address tikv-1:20160".to_owned(), "If this node is"),
+        ("stop store 1; add store 6 tikv address tikv-1:20160".to_owned(), "An old store tries"),
         ("stop store 1; lose disk of 1; start store 1".to_owned(), "its data is lost"),
     ] {
         let hint = hint_after(&commands);
@@ -147,5 +147,5 @@ fn an_upgrade_warns_against_starting_the_given_up_stores_that_it_skips() {
     let upgrade = "tiup cluster upgrade regionscope v8.5.8";
     let (_, answer) = play(&format!("{}; {upgrade}", recover_without_tombstones()));
     let note = answer.lines().find(|line| line.contains(": 1,2.")).expect(&answer);
-    assert!(note.contains("Never start a store that was given up"), "{note}");
+    assert!(note.contains("Never start a store that was removed by unsafe recovery"), "{note}");
 }

@@ -163,7 +163,10 @@ fn without_pd_its_charts_have_no_data_and_its_alerts_end() {
     let [stores, regions, _] = dashboard(&rig).pd_charts;
     assert_eq!(legend(&stores), ["Disconnect –", "No data"]);
     assert_eq!(legend(&regions), ["pending-peer –", "No data"]);
-    assert_eq!(stores.alt_text, "Abnormal stores: Disconnect is –, and was from 0 to 1; No data");
+    assert_eq!(
+        stores.alt_text,
+        "Abnormal stores: Disconnect is now – and has ranged from 0 to 1; No data"
+    );
     assert!(stores.lines[0].path.starts_with("M0 100h0L24 100L48 0L"), "{stores:?}");
 }
 
@@ -210,7 +213,7 @@ fn old_samples_are_dropped_and_their_moments_are_unknown() {
     assert_eq!(rig.cluster.monitor().samples().count(), 6 * 60 * 4);
     assert_eq!(dashboard(&rig).edge_times, ["16:00", "17:00"]);
     let early = Window::until(&rig.cluster, Millis(MINUTE)).dashboard(Lang::En);
-    assert_eq!(early.alerts.text(), "The monitoring has no sample of this moment.");
+    assert_eq!(early.alerts.text(), "There is no monitoring data for this moment.");
     assert_eq!(legend(&early.pd_charts[0]), ["No data"]);
 }
 

@@ -15,18 +15,18 @@ const RELEASES: [Release; 2] = [Release::V8_5_2, Release::V8_5_8];
 /// Zone one fails after 15 s, recovery runs from 55 s to about 95 s, tombstones are erased then.
 const REFUSED: &[(u64, &str, &str)] = &[
     // What the simulation itself has to say.
-    (5, "stop store 77", "no store 77 here"),
-    (5, "stop store 1,77", "no store 77 here"),
-    (5, "start store 77", "no store 77 here"),
-    (5, "start store 1", "store 1 is running already"),
+    (5, "stop store 77", "this cluster has no store 77"),
+    (5, "stop store 1,77", "this cluster has no store 77"),
+    (5, "start store 77", "this cluster has no store 77"),
+    (5, "start store 1", "store 1 is already running"),
     (5, "lose disk of 1", "store 1 is running; only a stopped store can lose its disk"),
     (5, "cut 1,2 5,2", "store 2 is on both sides; name two groups without a common store"),
-    (5, "cut 1 77", "no store 77 here"),
-    (5, "delay 77 1 2s", "no store 77 here"),
+    (5, "cut 1 77", "this cluster has no store 77"),
+    (5, "delay 77 1 2s", "this cluster has no store 77"),
     (5, "delay 1 1 2s", "store 1 is on both sides; name two groups without a common store"),
     (5, "load all 1001/s", "60060 writes a minute per Region are too many; at most 60000"),
-    (16, "stop store 1", "store 1 is stopped already"),
-    (16, "stop store 5,1", "store 1 is stopped already"),
+    (16, "stop store 1", "store 1 is already stopped"),
+    (16, "stop store 5,1", "store 1 is already stopped"),
     (60, "start store 1", "store 1 cannot start: PD answers it \"store is tombstone\""),
     (
         17,
@@ -34,7 +34,7 @@ const REFUSED: &[(u64, &str, &str)] = &[
         "duplicated store address: id:54002 address:\"10.0.1.2:20160\" , already registered by \
          id:2 address:\"10.0.1.2:20160\" ",
     ),
-    (16, "add store 2 tikv address 10.0.1.9:1", "there is a store 2 already, or was"),
+    (16, "add store 2 tikv address 10.0.1.9:1", "the store ID 2 is in use or was used before"),
     (
         16,
         "add store 77 tikv address 10.0.2.5:20160",
@@ -57,7 +57,7 @@ const REFUSED: &[(u64, &str, &str)] = &[
         "operator add add-peer 52973 503",
         "Failed! [500] \"region already has peer in store 503\"",
     ),
-    (5, "start pd", "PD is running already"),
+    (5, "start pd", "PD is already running"),
     // MySQL's errors.
     (5, "load tpcc.nothing 1/s", "ERROR 1146 (42S02): Table 'tpcc.nothing' doesn't exist"),
     (
@@ -315,7 +315,7 @@ fn one_wrong_store_among_right_ones_refuses_the_whole_command() {
         let store = run.clusters()[0].cluster.store(StoreId(5)).expect("it is in the file");
         store.is_running()
     };
-    assert!(refusal(&ask(&mut run, "stop store 5,1")[0]).contains("stopped already"));
+    assert!(refusal(&ask(&mut run, "stop store 5,1")[0]).contains("already stopped"));
     assert!(five(&run), "store 5 goes on");
 }
 

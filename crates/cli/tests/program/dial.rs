@@ -42,7 +42,10 @@ fn a_refusal_is_reported_unless_the_story_has_it_too() {
     let (status, report) = program("contrast --dial", &file);
     assert_eq!(status, Some(0), "{report}");
     let warnings: Vec<&str> = report.lines().filter(|line| line.starts_with("warning")).collect();
-    assert_eq!(warnings, ["warning: with the value `1,44`, line 13 is refused: no store 44 here"]);
+    assert_eq!(
+        warnings,
+        ["warning: with the value `1,44`, line 13 is refused: this cluster has no store 44"]
+    );
 }
 
 #[test]

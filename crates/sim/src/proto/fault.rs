@@ -256,15 +256,17 @@ impl fmt::Display for FaultError {
             Self::SameNodeOnBothSides(Node::Pd) => f.write_str("pd is on both sides"),
             Self::NoRaftWithPd => f.write_str("no Raft message passes between a store and pd"),
             Self::RateTooHigh { percent } => {
-                write!(f, "{percent}% is more than all messages; at most 100%")
+                write!(f, "{percent}% is too high; the maximum is 100%")
             }
             Self::DiskOverfull(store) => {
                 write!(f, "the disk of store {store} cannot be more than 100% full")
             }
-            Self::StorePaused(store) => write!(f, "store {store} is paused already"),
+            Self::StorePaused(store) => write!(f, "store {store} is already paused"),
             Self::StoreNotPaused(store) => write!(f, "store {store} is not paused"),
-            Self::ApplyPaused(store) => write!(f, "store {store} applies nothing already"),
-            Self::ApplyNotPaused(store) => write!(f, "store {store} applies as it should"),
+            Self::ApplyPaused(store) => {
+                write!(f, "store {store} has already stopped applying Raft logs")
+            }
+            Self::ApplyNotPaused(store) => write!(f, "store {store} is already applying Raft logs"),
         }
     }
 }

@@ -99,12 +99,16 @@ impl From<HostError> for Refusal {
 impl fmt::Display for HostError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Unknown(host) => write!(f, "no node is on a host {host}"),
+            Self::Unknown(host) => write!(f, "no node has the host name {host}"),
             Self::Unreachable(host) => {
                 write!(f, "ssh: connect to host {host} port 22: Connection timed out")
             }
             Self::Ambiguous(hosts) => {
-                write!(f, "put ssh HOST in front; the command fits {}", hosts.join(", "))
+                write!(
+                    f,
+                    "put ssh HOST in front, because the command could run on any of these: {}",
+                    hosts.join(", ")
+                )
             }
             Self::AmbiguousDirectory(path) => {
                 write!(f, "{path} does not tell which store is meant; use /tikv/STORE/data")

@@ -314,10 +314,10 @@ impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::UnknownStore(store) => {
-                write!(f, "no store {store} here")
+                write!(f, "this cluster has no store {store}")
             }
-            Self::StoreNotRunning(store) => write!(f, "store {store} is stopped already"),
-            Self::StoreRunning(store) => write!(f, "store {store} is running already"),
+            Self::StoreNotRunning(store) => write!(f, "store {store} is already stopped"),
+            Self::StoreRunning(store) => write!(f, "store {store} is already running"),
             Self::StoreBuried(store) => {
                 write!(f, "store {store} cannot start: PD answers it \"store is tombstone\"")
             }
@@ -340,8 +340,8 @@ impl fmt::Display for Refusal {
             Self::RecoveryRunning => write_http_failure(f, 500, format_args!("{RECOVERY_RUNNING}")),
             Self::NoOnlineRecovery => f.write_str("unknown command \"unsafe\" for \"pd-ctl\""),
             Self::RecoveryNotModelled => f.write_str(
-                "`unsafe remove-failed-stores` is not modelled before 6.1: releases 5.3 to 6.0 \
-                 have it as an experiment, older ones do not have it",
+                "`unsafe remove-failed-stores` is not simulated before 6.1. It is experimental in \
+                 5.3 to 6.0, and older releases do not have it",
             ),
             Self::NoAbort => f.write_str("strconv.ParseUint: parsing \"abort\": invalid syntax"),
             Self::UnknownFlag(flag) => write!(f, "unknown flag: {flag}"),
@@ -394,11 +394,11 @@ impl fmt::Display for Refusal {
             Self::CannotBuild { fault, .. } => write_http_failure(f, 500, format_args!("{fault}")),
             Self::VoterOnTiflash(store) => write!(
                 f,
-                "store {store} is TiFlash, and PD would try to make a voter there: not modelled \
-                 here"
+                "store {store} is a TiFlash store. PD would try to put a voter there, which is \
+                 not simulated"
             ),
             Self::Disk { store, fault } => fault.write(f, *store),
-            Self::UnknownAddress(address) => write!(f, "no node {address} here"),
+            Self::UnknownAddress(address) => write!(f, "this cluster has no node {address}"),
             Self::OperatorExists(_) => {
                 write_http_failure(f, 500, format_args!("{ADD_OPERATOR} maybe already have one"))
             }
@@ -556,14 +556,14 @@ impl fmt::Display for PdError {
             Self::AllocIdTooSmall { least } => {
                 return write!(
                     f,
-                    "ids up to {least} are in use; `--alloc-id` has to be {least} or more"
+                    "IDs up to {least} are in use; `--alloc-id` has to be {least} or more"
                 );
             }
             Self::NoLeader => "Failed! [503] no leader",
             Self::Stopped => "Failed! dial tcp: connect: connection refused",
-            Self::Running => "PD is running already",
-            Self::MemberRunning(id) => return write!(f, "PD member {id} is running already"),
-            Self::MemberStopped(id) => return write!(f, "PD member {id} is stopped already"),
+            Self::Running => "PD is already running",
+            Self::MemberRunning(id) => return write!(f, "PD member {id} is already running"),
+            Self::MemberStopped(id) => return write!(f, "PD member {id} is already stopped"),
             Self::NoSuchMember(id) => return write!(f, "PD has no member {id}"),
             Self::NoMemberToDelete(MemberKey::Name(id)) => {
                 let name = id.name();
@@ -583,7 +583,7 @@ impl fmt::Display for PdError {
 
 const NOT_BOOTSTRAPPED: &str = "Failed! [500] \"[PD:cluster:ErrNotBootstrapped]TiKV cluster not \
                                 bootstrapped, please start TiKV first\"";
-const OTHER_CLUSTER: &str = "PD has another cluster's id, so that no store speaks to it";
+const OTHER_CLUSTER: &str = "PD has another cluster's ID, so no store talks to it";
 
 /// Why a store cannot be started or added.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -651,14 +651,14 @@ impl fmt::Display for StartError {
             ),
             Self::Labels(fault) => fault.fmt(f),
             Self::WouldBootstrap(store) => {
-                write!(f, "store {store} is empty and would found a new cluster on this PD")
+                write!(f, "store {store} is empty and would create a new cluster on this PD")
             }
             Self::AddressInUse { address, by } => {
-                write!(f, "store {by} listens on {address} already")
+                write!(f, "store {by} already listens on {address}")
             }
-            Self::Exists(store) => write!(f, "there is a store {store} already, or was"),
+            Self::Exists(store) => write!(f, "the store ID {store} is in use or was used before"),
             Self::Replaced { store, by } => {
-                write!(f, "store {store} is gone with its disk; its machine is store {by} now")
+                write!(f, "store {store} lost its disk; its machine now runs store {by}")
             }
         }
     }

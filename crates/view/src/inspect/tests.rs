@@ -75,7 +75,7 @@ fn a_region_shows_raft_and_the_leaders_progress() {
         printed(&blocks, "Raft state", "TiFlash 4"),
         "Learner, hibernated | 6 | – | 6–6 | 6/6"
     );
-    assert_eq!(printed(&blocks, "Progress tracked", "TiFlash 4"), "6 | 7 | Replicate | ");
+    assert_eq!(printed(&blocks, "Each replica's progress", "TiFlash 4"), "6 | 7 | Replicate | ");
     assert_eq!(
         printed(&blocks, "Configuration", "voters"),
         "TiKV 1 (peer 21), TiKV 2 (peer 22), TiKV 3 (peer 23)"

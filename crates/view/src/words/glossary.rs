@@ -114,8 +114,9 @@ mod tests {
     fn the_stages_of_a_recovery_are_explained_in_their_order() {
         let printed = find("stage").expect("it is a term").meaning(Lang::En);
         let parts =
-            ["Collect reports", "TiFlash learners", "force leaders", "demote failed voters"];
-        let parts = parts.into_iter().chain(["create empty", "exit force leaders", "finish"]);
+            ["collect reports", "TiFlash learners", "force leaders", "demote failed voters"];
+        let parts =
+            parts.into_iter().chain(["create empty", "end the forced leadership", "finish"]);
         let places: Vec<Option<usize>> = parts.map(|part| printed.find(part)).collect();
         assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{printed}: {places:?}");
     }
