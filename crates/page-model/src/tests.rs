@@ -122,7 +122,7 @@ fn a_refused_line_is_answered_and_changes_nothing() {
     let mut model = page();
     let before = model.runs.cluster_view(0).fingerprint;
     for (line, answer) in [
-        ("stop store 77", "no store 77 here"),
+        ("stop store 77", "this cluster has no store 77"),
         ("ALTER TABLE tpcc.nope SET TIFLASH REPLICA 1;", "Table 'tpcc.nope' doesn't exist"),
         (
             "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 3;",

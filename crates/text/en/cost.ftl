@@ -16,17 +16,17 @@ cost-lasting = { $effect ->
 cost-several = Writes were interrupted { $count } times, for { $length } in all
 cost-short = The outage lasted { $length }
 
-cost-brief = { $count } of them recovered within { $length }.
+cost-brief = Of these Regions, { $count } recovered within { $length }.
 cost-no-clients = The simulation sent no writes.
 cost-delay = TiDB retried, so the app saw a delay and no error.
 cost-delay-so-far = The app sees a delay, and no error yet.
-cost-timeouts = Writes got no answer, and timed out.
+cost-timeouts = Writes got no answer and timed out.
 cost-errors = The app saw error { $errors }.
 cost-lost = { $count ->
     [one] { $count } acknowledged write was lost.
    *[other] { $count } acknowledged writes were lost.
 }
-cost-empty-region = Some rows were lost with their Region.
+cost-empty-region = Some rows were lost because their Region lost all its replicas.
 cost-none-lost = No write was lost.
 cost-copying = Copying real data takes longer.
 cost-simulated = { $details } Times are simulated.
@@ -35,10 +35,10 @@ cost-outcome = { $clause } (simulated).
 cost-outcome-copying = { $clause } (simulated; copying real data takes longer).
 cost-heading = What it cost (times are simulated)
 cost-entry = { $clause }, from { $time }. { $details }
-cost-beside-downtime = The downtime above begins with your task, and includes tables that nobody writes to. Each outage below runs from its failure until a write succeeds.
+cost-beside-downtime = The downtime above is counted from the start of your task and includes tables that nobody writes to. Each outage below is counted from the failure to the first successful write.
 cost-in-release = { $release }: { $text }
 
 cost-so-far = { $length } so far
 cost-select = Show what this outage cost
-cost-select-key = Enter shows what the last outage cost, and then the one before
-key-outage = On the timeline: show what the last outage cost, and then the one before
+cost-select-key = Press Enter to see what the last outage cost, and again for the one before
+key-outage = On the timeline: show what the last outage cost. Press again for the one before

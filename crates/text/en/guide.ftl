@@ -29,8 +29,8 @@ verdict-no-leader = { $count ->
    *[other] { $count } Regions have no working leader
 }
 verdict-stalled = { $count ->
-    [one] 1 Region completes no write
-   *[other] { $count } Regions complete no write
+    [one] writes hang in 1 Region
+   *[other] writes hang in { $count } Regions
 }
 verdict-recovering = unsafe recovery is running
 verdict-pd-silent = PD does not respond
@@ -38,7 +38,7 @@ verdict-dead-learners = dead learners block TiFlash for { $tables }
 verdict-queries-fail = analytics on { $tables } fail
 verdict-tiflash = TiFlash replica missing for { $tables }
 verdict-tiflash-no-store = no TiFlash store is in service
-verdict-tiflash-coming = TiFlash replica on its way for { $tables }
+verdict-tiflash-coming = TiFlash replica being built for { $tables }
 verdict-tiflash-partial = TiFlash replicas incomplete for { $tables }
 verdict-few-replicas = { $count ->
     [one] only { $count } TiKV replica instead of { $wanted }
@@ -59,14 +59,14 @@ verdict-behind = { $count ->
    *[other] { $count } Regions have a replica that is behind
 }
 verdict-unreported = { $count ->
-    [one] PD has no report of { $count } Region
-   *[other] PD has no report of { $count } Regions
+    [one] PD has no report from { $count } Region
+   *[other] PD has no report from { $count } Regions
 }
 verdict-tables = { $count } tables
 
 ## The reason for a verdict, where it has room for only 17 letters
 
-reason-pd-silent = PD is silent
+reason-pd-silent = no answer from PD
 reason-pd-empty = PD has no data
 reason-pd-member = PD node down
 reason-recovering = in recovery
@@ -78,7 +78,7 @@ reason-unreported = PD lacks reports
 reason-rejected = reports rejected
 reason-disk-full = disk full
 reason-low-space = low disk space
-reason-given-up = old store runs
+reason-given-up = removed store up
 reason-address = bad address
 reason-address-shared = shared address
 reason-unregistered = store not in PD
@@ -86,7 +86,7 @@ reason-dead-learners = dead learners
 reason-tiflash-missing = TiFlash missing
 reason-tiflash-behind = TiFlash behind
 reason-few-replicas = too few replicas
-reason-store-silent = a store is silent
+reason-store-silent = store unreachable
 reason-dead-members = dead replicas
 reason-behind = replicas behind
 reason-offline = scaling in
@@ -101,7 +101,7 @@ reason-blacklisted = store blacklisted
 reason-lookups = lookups fail
 reason-start-refused = start refused
 reason-crashed = a store crashed
-reason-halted = PD is halted
+reason-halted = scheduling halted
 reason-limit-zero = a PD limit is 0
 reason-evicted = leaders evicted
 reason-members-differ = PD nodes differ
@@ -109,8 +109,8 @@ reason-stuck = copying is stuck
 
 ## The headline
 
-guide-intro = A simulated TiKV cluster. Break it, and see why.
-guide-undone = You undid "{ $done }", and are back here.
+guide-intro = A simulated TiKV cluster. Break it and see why.
+guide-undone = You undid "{ $done }".
 headline = { $clause }.
 headline-in = In { $release }, { $clause }.
 state-no-majority = { $count ->
@@ -129,15 +129,15 @@ state-first-write = { $count ->
     [one] writes to Region { $region } can resume, but none has succeeded yet
    *[other] writes to { $count } Regions can resume, but none has succeeded yet
 }
-state-recovery-failed = unsafe recovery has failed, and writes still stop
+state-recovery-failed = unsafe recovery has failed, and writes are still blocked
 state-pd-silent = without PD, your app can neither read nor write
 state-lookups = { $from } keeps asking for the address of { $to }
-state-dead-learners = writes work, but dead learners stay listed
+state-dead-learners = writes work, but dead learners are still members
 state-degraded = writes go on, but the cluster has a fault
 state-few-replicas = writes go on, with { $count } of { $wanted } replicas
 state-stopped-members = { $count ->
-    [one] writes go on without one replica
-   *[other] writes go on without { $count } replicas
+    [one] writes go on, although one replica is unavailable
+   *[other] writes go on, although { $count } replicas are unavailable
 }
 state-merged = Region { $region } was merged into Region { $target }
 state-recreated = Region { $region } is lost, and an empty one took its place
@@ -154,10 +154,10 @@ guide-stopped-voters = the stopped voters
 
 ## The sentence under a cluster: two lines at most
 
-now-healthy = A Region is a slice of a table. Its leader takes each write, and copies it to the other stores.
+now-healthy = A Region is a slice of a table. Its leader takes each write and copies it to the other stores.
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
-now-hopeless = Unsafe recovery needs a survivor.
-now-no-majority = A write needs most of the voters.
+now-hopeless = Unsafe recovery needs at least one surviving TiKV store.
+now-no-majority = A write needs a majority of the voters.
 now-all-lost = { $count ->
     [one] { $sentence } Each release lost { $count } write.
    *[other] { $sentence } Each release lost { $count } writes.
@@ -178,7 +178,7 @@ now-repaired = Every Region has all its replicas, and no dead replica is left.
 now-event = { $event }.
 now-elected = { $store } won the election in Region { $region }: a majority of the voters made it the leader.
 now-new-replica = Region { $region } has a new, empty replica on { $store }. The leader sends it a snapshot of the data.
-now-snapshot = A snapshot filled the replica of Region { $region } on { $store }. From here on, it follows the leader's log.
+now-snapshot = The replica of Region { $region } on { $store } got its data from a snapshot. From now on, it receives each new write.
 now-started = { $store } started with an empty address cache. It asks PD for the address of each store that it needs.
 now-tombstone = { $store } is now a Tombstone: PD has removed it from the cluster for good.
 now-appended = The leader on { $store } added the row to its log as entry { $index }. It waits until a majority of the voters has it.
@@ -186,29 +186,29 @@ now-committed = { $learners ->
     [0] A majority of the voters has entry { $index }, so the write is committed.
    *[other] A majority of the voters has entry { $index }, so the write is committed. Learners do not count.
 }
-now-election = No write succeeds without a leader. A follower asks for votes once it has heard from none for 10 to 20 seconds.
-now-first-write = The outage is over for your app only when one of its writes is confirmed. It keeps trying.
-now-pd-silent = Writes and most reads need a timestamp from PD's leader, and PD has one only while most of its members run.
-now-collect = PD marks the failed stores as Tombstone, which does not stop them, and asks the others which replicas they have.
-now-collect-detected = PD asks the stores that it knows which replicas they have. Unknown and removed stores count as failed.
-now-destroy = Some learners on TiFlash stores have a newer log than any voter left. They cannot lead, so recovery destroys them.
-now-force = In each Region without a majority, PD forces the survivor with the newest log to lead.
-now-demote = The forced leaders take the vote from the failed replicas. The survivors are then a majority again.
+now-election = Writes need a leader. A follower starts an election after 10 to 20 seconds without hearing from a leader.
+now-first-write = Your app keeps retrying. Its outage ends when the first write succeeds.
+now-pd-silent = Writes and most reads need a timestamp from PD's leader. PD has a leader only while most of its members run.
+now-collect = PD marks the failed stores as Tombstone (this does not stop their processes). It asks the other stores which replicas they have.
+now-collect-detected = PD asks every store that it knows to list its replicas. Unknown and removed stores count as failed.
+now-destroy = Some TiFlash learners have newer writes than any surviving voter. A learner cannot lead, so recovery destroys them.
+now-force = In each Region without a majority, PD makes the surviving voter with the newest log the leader.
+now-demote = The forced leaders turn the failed voters into learners, which have no vote. The survivors are then a majority again.
 now-create-empty = Some key ranges have no replica left. Recovery creates empty Regions for them: their data is lost.
 now-exit-force = The forced leaders step down, and the Regions hold regular elections.
-now-behind = Some replicas are behind their leader. They need its log or a snapshot to catch up.
-now-unreported = PD knows a Region only from its leader's reports, and has accepted none for some Regions.
-now-lookup-loud = { $store } has no cached address for { $target }, and PD says “not found”. It asks every 5 s, and logs an error each time.
-now-lookup-quiet = { $store } has no cached address for { $target }, and PD says “not found”. It keeps asking, but warns only once a minute.
+now-behind = Some replicas are behind their leader. They need the missed log entries or a snapshot to catch up.
+now-unreported = PD learns about a Region only from its leader's reports. For some Regions, PD has not accepted a report yet.
+now-lookup-loud = { $store } asks for the address of { $target } every 5 s, and PD answers “not found”. { $store } logs an error each time.
+now-lookup-quiet = { $store } keeps asking for the address of { $target }, and PD answers “not found”. { $store } logs a warning only once a minute.
 now-lookup-orphaned = No Region needs { $target } any more, yet { $store } keeps asking PD for its address until it is restarted.
 advice-after = { $sentence } { $advice }
 advice-start = Start { $stores } again.
 advice-start-or-recover = Start { $stores } again. Unsafe recovery is the last resort: it can lose writes.
-advice-links = Restore the links: no data is lost.
-advice-wait-for-removal = Wait for that before you set the replicas again.
-advice-recover-or-backup = Only unsafe recovery or a backup is left, and both can lose writes.
+advice-links = Restore the links. No data is lost.
+advice-wait-for-removal = Wait for the removal before you set the replica count again.
+advice-recover-or-backup = Run unsafe recovery or restore a backup. Both can lose writes.
 advice-recover-again = Run unsafe recovery again with every failed store, or restore a backup.
-advice-backup = Only a backup helps now; here, you can also undo or start over.
+advice-backup = Only a backup can help now. In this simulation, you can also undo or start over.
 
 ## Actions
 
@@ -268,10 +268,10 @@ experiment-isolate-leader-question = What happens to the writes that it still ac
 experiment-stop-tiflash-question = Do analytics go on?
 experiment-fill-disk = Fill the disk of { $store }
 experiment-fill-disk-question = Can a store be Up and refuse writes?
-experiment-stop-pd-question = Does the cluster need its scheduler to write?
-experiment-forget-store = Stop { $store }, and make PD forget it
+experiment-stop-pd-question = Do writes work without PD?
+experiment-forget-store = Stop { $store } and make PD forget it
 experiment-forget-store-question = PD is rebuilt, and the other stores restart. How do they find each other?
-experiment-lose-majority-question = What is left without a majority?
+experiment-lose-majority-question = What still works without a majority?
 experiment-tried = ✓ Tried
 disabled-no-layers = Not in this view.
 disabled-store-stopped = The store is stopped.
@@ -283,11 +283,11 @@ disabled-disk-lost = The disk is already lost.
 disabled-disk-filled = The disk is already filled.
 disabled-pd-silent = PD does not respond.
 disabled-no-leader = The Region has no working leader.
-disabled-no-neighbor = This Region has all rows of its table.
+disabled-no-neighbor = This is the only Region of its table.
 disabled-no-majority = The Region has already lost its majority.
 disabled-no-spare-voter = The Region would lose its majority.
 disabled-replica-absent = This replica is not running.
-disabled-last-member = It is the last member of its Region.
+disabled-last-member = This is the last replica of its Region.
 disabled-few-tiflash = Each replica needs a TiFlash store of its own, and too few are in service.
 bar-fail = Fail something
 bar-recovery = Unsafe recovery
@@ -296,25 +296,25 @@ bar-next = Suggested next:
 bar-watch = Watch what happens…
 bar-start-over = Start over
 bar-no-repair = No repair found: start over
-bar-no-failure = Every store is running. Unsafe recovery is for stores that have failed for good: stop some first.
-bar-recovery-needless = Every Region still has its majority, so nothing needs unsafe recovery. That command is the last resort, and removes the stopped stores for good.
+bar-no-failure = Every store is running. Unsafe recovery is for stores that have failed for good, so stop some first.
+bar-recovery-needless = Every Region still has its majority, so nothing needs unsafe recovery. That command is the last resort and removes the stopped stores for good.
 bar-anyway = { $action } anyway
 bar-nothing = No action is available here.
 bar-busy = The last action has not finished yet. Let the cluster run for a moment.
 bar-commands = Commands that ran
 guide-more = More
-guide-open-region = See it from close by
-guide-slow-link = Messages to this store arrive late or not at all, so its replicas lag behind their leaders. Writes do not wait for it while the other voters are a majority.
+guide-open-region = Zoom in on this Region
+guide-slow-link = Messages to this store arrive late or not at all, so its replicas lag behind their leaders. Writes do not wait for this store as long as the other voters are a majority.
 guide-refused = Refused
 guide-refused-in = Refused in { $release }
 click-outside = Nothing changed in { $release }
 click-outside-run-in = Commands go only to { $release }. To change that, select Tools > Run in.
 click-outside-exercise = The exercise is to repair { $release }, so commands go only there.
-guide-cached = Store { $from } keeps the address of store { $to } for 60 seconds. If it has to connect after that, it asks PD again.
+guide-cached = Store { $from } caches the address of store { $to } for 60 seconds. If it has to connect after that, it asks PD again.
 
 ## Time
 
-awaited-pd = PD has a leader in { $time }
+awaited-pd = { $time } until PD has a leader
 awaited-recovery = Recovery is running
 awaited-election = Waiting for elections
 awaited-disconnected = { $time } until PD marks store { $store } Disconnected
@@ -337,7 +337,7 @@ goal-store-offline = Store { $store } is being scaled in (Offline)
 goal-store-not-offline = Store { $store } is no longer stuck in its scale-in (Offline)
 goal-store-removed = Store { $store } is removed from the cluster (Tombstone)
 goal-store-not-removed = Store { $store } is not marked as removed (Tombstone)
-goal-store-unknown = The cluster does without the lost store { $store }
+goal-store-unknown = PD has no record of store { $store }
 goal-store-known = PD has a record of store { $store }
 goal-recovery-failed = Unsafe recovery has failed
 goal-blacklisted = Store { $by } has stopped looking up store { $store }
@@ -350,12 +350,12 @@ goal-lookups = { $count ->
    *[other] At least { $count } address lookups have failed
 }
 goal-loops = { $count ->
-    [one] At least { $count } needless address lookup repeats
-   *[other] At least { $count } needless address lookups repeat
+    [one] At least { $count } unneeded address lookup keeps repeating
+   *[other] At least { $count } unneeded address lookups keep repeating
 }
-goal-leaderless = Some Region has no leader
+goal-leaderless = At least one Region has no leader
 goal-running = Running: store { $stores }
-goal-down = Down in PD: store { $stores }
+goal-down = PD marks store { $stores } as Down
 goal-writable = All rows of { $table } can be written
 goal-split-brain = A Region has two leaders
 goal-tiup = TiUP has finished
@@ -379,7 +379,7 @@ verdict-no-space = { $count ->
     [one] 1 Region has too few voters with disk space
    *[other] { $count } Regions have too few voters with disk space
 }
-now-no-space = A write needs disk space on the leader, and on a majority of voters that it reaches. Without that, TiKV refuses writes.
+now-no-space = A write needs free disk space on the leader and on a majority of the voters, which must be reachable. Otherwise TiKV refuses it.
 choice-fill-disk = Fill the disk
 choice-free-disk = Free the disk
 choice-free-disks-of = { $count ->
@@ -388,9 +388,9 @@ choice-free-disks-of = { $count ->
 }
 choice-speed-up-disk = Make the disk of { $store } fast again
 choice-reload = Restart the stores one by one
-choice-reset-tiflash-with-wait = Set 0 TiFlash replicas, wait, set them again
+choice-reset-tiflash-with-wait = Remove TiFlash replicas, wait, add them back
 choice-resume-scheduling = Resume scheduling
-choice-give-up = Give up { $stores }
+choice-give-up = Remove { $stores } for good
 choice-raise-limit = Raise the schedule limit
 choice-remove-scheduler = Remove the scheduler
 choice-delete-stored-region = Delete PD's old Region
@@ -432,7 +432,7 @@ tour-to-causes = Back to the three causes
 tour-ending = You have reproduced tikv#18440.
 tour-ending-all = You have seen all three causes of tikv#18440.
 tour-seen = The real incident had three causes. You have seen { $count } of them.
-tour-seen-all = Each has a cure that works today.
+tour-seen-all = Each has a repair that works today.
 tour-repair = Repair it yourself
 tour-next = Next: see it happen
 tour-see = See it happen

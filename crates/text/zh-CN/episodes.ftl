@@ -457,8 +457,8 @@ unchanged-no-fix = { $release } 没有相应的修复，同样不断查询
 ## Unsafe recovery
 
 episode-recovery-pending = unsafe recovery 正在等待 PD 发现故障
-episode-recovery-needs-silence = 除非 store 正在下线，否则 PD 要连续 20 秒收不到它的心跳，才允许放弃它。
-episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被永久放弃。
+episode-recovery-needs-silence = 除非 store 正在下线，否则 PD 要连续 20 秒收不到它的心跳，才允许 unsafe recovery 移除它。
+episode-recovery-not-needed = 没有 Region 失去多数派，因此不需要强制指定 Leader。故障的 store 仍会被 unsafe recovery 永久移除。
 episode-recovery-failed = unsafe recovery 失败
 episode-recovery-unfinished = 恢复没有完成。
 episode-recovered-empty = { $change }，但 { $count } 个 Region 的数据已丢失
@@ -475,19 +475,19 @@ episode-bug-did-not-strike = { $change }，bug 没有触发
 episode-no-learner-ahead = 只有 TiFlash Learner 领先于幸存的 Voter，才会触发 tikv#18440。这次没有，所以没有 Learner 被销毁。
 episode-recovered = { $change }，{ $wanted } 个副本还剩 { $working } 个
 given-up-pd-majority = PD 用新成员取代了其他成员，并丢弃了各个 store 的记录。
-given-up-pd-members = PD 放弃了丢失的成员，TiUP 也移除了丢失机器上的节点。PD 的数据完好无损。
-given-up-pd-data = 旧的 PD 已被放弃，连同它的配置、放置规则和记录。
-given-up-stores = 恢复永久放弃了 { $stores }。
-given-up-stores-only = 恢复永久放弃了 { $stores }。已确认的写入没有丢失。
+given-up-pd-members = PD 移除了丢失的成员，TiUP 也移除了丢失机器上的节点。PD 的数据完好无损。
+given-up-pd-data = 旧的 PD 已永久丢弃，连同它的配置、放置规则和记录。
+given-up-stores = Unsafe recovery 永久移除了 { $stores }。
+given-up-stores-only = Unsafe recovery 永久移除了 { $stores }。已确认的写入没有丢失。
 given-up-stores-and-writes = { $count ->
-   *[other] 恢复永久放弃了 { $stores }，有 { $count } 次已确认的写入丢失。
+   *[other] Unsafe recovery 永久移除了 { $stores }，有 { $count } 次已确认的写入丢失。
 }
-episode-survivors-lead = 故障的 store 已被永久放弃，幸存的 Voter 自己构成多数派。
+episode-survivors-lead = 故障的 store 已被 unsafe recovery 永久移除，幸存的 Voter 自己构成多数派。
 episode-recovery-idle = 恢复已完成，没有需要处理的内容
-episode-no-store-failed = 没有需要放弃的 store，每个 Region 都有多数派。
-episode-recovery-gave-up = 恢复已完成，{ $stores } 被放弃
-episode-majority-never-lost = 多数派仍在，所以不需要强制指定 Leader。被放弃的 store 绝不能再回到集群。
-episode-kept-majority = Region { $region } 一直有多数派，不需要强制指定 Leader。被放弃的 store 绝不能再回到集群。
+episode-no-store-failed = 没有需要移除的 store，每个 Region 都有多数派。
+episode-recovery-gave-up = 恢复已完成，{ $stores } 被移除
+episode-majority-never-lost = 多数派仍在，所以不需要强制指定 Leader。被 unsafe recovery 移除的 store 绝不能再回到集群。
+episode-kept-majority = Region { $region } 一直有多数派，不需要强制指定 Leader。被 unsafe recovery 移除的 store 绝不能再回到集群。
 
 ## TiFlash replicas
 
@@ -615,7 +615,7 @@ mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。
 mechanism-dead-learner = PD 根据 Region 的成员列表判断是否缺少副本。已被销毁却仍在列表中的 Learner 会被当作存在，所以 PD 不会补新的。
 mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连成员也无法变更。unsafe recovery 强制一个幸存副本担任 Leader，并去掉故障的 Voter，代价是丢失幸存副本没有的写入。
 mechanism-give-up = unsafe recovery 会把故障的 store 永久移出集群。它只在失去多数派的 Region 中强制指定 Leader；其他 Region 不会丢失写入。
-mechanism-recovery-reports = unsafe recovery 每走一步，都需要每个未被放弃的 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
+mechanism-recovery-reports = unsafe recovery 每走一步，都需要它不移除的每个 store 提交报告。只要有一份报告一直不来，它就会等到超时，然后失败。
 mechanism-learner-ahead = unsafe recovery 希望日志最新的副本担任 Leader，但 TiFlash Learner 无法担任 Leader。所以它会销毁领先于所有幸存 Voter 的 Learner，也只销毁这样的 Learner。
 mechanism-disk-space = 磁盘已满的 TiKV store 会拒绝新的写入；只要多数 Voter 还有空间，Region 就能继续写入。没有这样的多数派时，Leader 仍会把日志发给已满的 store，否则连成员变更也无法提交。
 mechanism-low-space = PD 不会把新副本放到空间不足的 store 上，所以表可能得不到它需要的 TiFlash 副本。在本模拟中，已有的副本继续工作，而写入从不等待 TiFlash 上的 Learner。

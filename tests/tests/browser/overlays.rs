@@ -320,7 +320,7 @@ fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
     browser.press(ENTER)?;
     browser.wait_until("the causes", || Ok(focused(&browser)? == "sheet"))?;
     let printed = browser.test_id("why")?.text()?;
-    ensure!(printed.contains("Store 6 stopped"), "the causes are {printed:?}");
+    ensure!(printed.contains("TiKV 6 stopped"), "the causes are {printed:?}");
     browser.press(ESCAPE)?;
     browser.wait_until("the focus where it was", || Ok(focused(&browser)? == opener))
 }

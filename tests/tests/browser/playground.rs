@@ -43,7 +43,7 @@ fn journey_tour_three_clicks_lead_to_the_bug_and_the_lab_keeps_the_run() -> Resu
     shows_the_bug_beside_its_fix(&browser)?;
     playground::pause(&browser)?;
     browser.click_at("#why-sentence")?;
-    wait_for_text(&browser, "[data-testid=why-summary]", "a bug of this release")?;
+    wait_for_text(&browser, "[data-testid=why-summary]", "a bug in this release")?;
     // The lab has only some of the texts, which no native test would notice.
     wait_for_text(&browser, "[data-testid=replica-stages]", "has dead learners.")?;
     let is_beside = "const box = name => document.querySelector(name).getBoundingClientRect();

@@ -39,7 +39,7 @@ fn inspectors_are_walked_and_causes_opened_and_closed_by_keyboard_alone() -> Res
     browser.press(ENTER)?;
     browser.wait_until("the causes".to_owned(), || Ok(focused(&browser)? == "sheet"))?;
     let printed = browser.test_id("why")?.text()?;
-    ensure!(printed.contains("Stopped store 502"), "the causes are {printed:?}");
+    ensure!(printed.contains("Stopped TiFlash 502"), "the causes are {printed:?}");
     browser.press(ESCAPE)?;
     browser
         .wait_until("the focus back where it was".to_owned(), || Ok(focused(&browser)? == opener))

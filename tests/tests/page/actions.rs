@@ -218,7 +218,7 @@ mod slow {
         assert_eq!(idle(&[&before], "start store 5"), Some("The process is running"));
         assert_eq!(idle(&[&before, &after], "start store 5"), None);
         assert_eq!(idle(&[&after, &before], "stop store 5"), None);
-        assert_eq!(entity_name(&before, store, Lang::En), "store 5");
+        assert_eq!(entity_name(&before, store, Lang::En), "TiKV 5");
     }
 
     #[test]

@@ -211,7 +211,10 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
     (0..2).for_each(|_| drop(visit.follow()));
     visit.suggestion();
     visit.wait(10 * SECOND);
-    assert_eq!(visit.verdicts(), [BLOCKED, "degraded: only 1 TiFlash store for 2 replicas"]);
+    assert_eq!(
+        visit.verdicts(),
+        [BLOCKED, "degraded: there is only 1 TiFlash store for 2 replicas"]
+    );
     visit.reset_tiflash();
     let mut seen = Vec::new();
     for _ in 0..120 {
@@ -356,7 +359,7 @@ fn stopped_tiflash_stores_are_neither_fine_nor_dead() {
     visit.wait(30 * SECOND);
     assert!(is_silent(&visit));
     assert!(
-        visit.verdicts()[0].contains("stores 502 and 503 are stopped"),
+        visit.verdicts()[0].contains("TiFlash 502 and 503 are stopped"),
         "{:?}",
         visit.verdicts()
     );

@@ -31,13 +31,13 @@ fn a_picture_of_any_format_gives_the_reason_for_its_verdict() {
     let texts = SceneFormat::ALL.map(|format| {
         let drawing = story.steps[1].drawing(format.size(), Lang::En);
         assert_eq!(tests::drawing::faults(&drawing, format.size()), [""; 0]);
-        assert!(drawing.summary.ends_with("Degraded: store 1 cannot look up store 4."));
+        assert!(drawing.summary.ends_with("Degraded: TiKV 1 cannot find the address of TiKV 4."));
         drawing.texts().collect::<Vec<_>>().join(" ")
     });
 
     let [wide, medium, low, narrow] = texts;
     for roomy in [wide, medium, low] {
-        assert!(roomy.contains("store 1 cannot look up store 4"), "{roomy}");
+        assert!(roomy.contains("TiKV 1 cannot find the address of TiKV 4"), "{roomy}");
     }
     assert!(narrow.contains("lookups fail"), "{narrow}");
 }
@@ -52,7 +52,7 @@ fn the_markdown_page_has_whole_answers_and_ends_a_step_with_its_result() -> anyh
     let blocks: Vec<&str> = page.trim_end().rsplit("\n\n").collect();
     assert_eq!(
         blocks[0],
-        "After this step, the cluster is Degraded: store 1 cannot look up store 4."
+        "After this step, the cluster is Degraded: TiKV 1 cannot find the address of TiKV 4."
     );
     assert!(blocks[1].starts_with("![The simulated cluster after step 2"), "{page}");
     assert_eq!(page.matches("After this step").count(), 1, "{page}");

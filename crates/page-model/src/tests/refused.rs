@@ -16,7 +16,7 @@ fn a_refusal_offers_the_causes_of_what_makes_it_so() {
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskWhy(asked, "why-last-0".to_owned())));
     let answer = model.shown.panel().why.clone().expect("somebody asked");
     let causes = answer.path.as_ref().map(|path| path.causes.clone()).expect("it has causes");
-    assert_eq!(causes[0].text, "Store 6 stopped");
+    assert_eq!(causes[0].text, "TiKV 6 stopped");
     assert_eq!(causes.len(), 2, "{causes:?}");
     assert!(entry.hint.is_some());
 }
@@ -136,6 +136,6 @@ fn help_begins_with_the_commands_of_the_lesson() {
         answer_entries(&run, run.issued().len() - 1, Lang::En).remove(0)
     };
     let lines: Vec<&str> = entry.text.lines().collect();
-    assert_eq!(lines[0], "Real commands that are used here");
+    assert_eq!(lines[0], "Real commands for this scenario");
     assert!(lines[1].starts_with("  tiup cluster display") && lines.len() < 20, "{lines:?}");
 }

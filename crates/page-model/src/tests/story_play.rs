@@ -149,7 +149,7 @@ fn a_wait_tells_only_shared_work_and_no_remark_is_red_before_the_result() {
     let lines = lines_until_ready(&mut model);
 
     // Both wait for store 3, until the release with the fix gives up.
-    assert_eq!(lines[0].text, "Now: recovery waits for a report from store 3.");
+    assert_eq!(lines[0].text, "Now: recovery waits for a report from TiKV 3.");
     assert_eq!(lines[1].text, "Now: waiting 15 minutes.");
     let timed_out = lines
         .iter()
@@ -174,7 +174,7 @@ fn the_lookup_and_the_blacklist_are_drawn_before_the_store_returns() {
     let expected = [
         "Now: TiKV 1, 2 and 3 start.",
         "Now: TiKV 4 starts.",
-        "Now: PD does not find store 5, so store 4 blacklists it.",
+        "Now: PD does not find TiKV 5, so TiKV 4 blacklists it.",
         "Now: TiKV 5 starts.",
         "Now: TiKV 6 starts.",
     ];
@@ -183,7 +183,7 @@ fn the_lookup_and_the_blacklist_are_drawn_before_the_store_returns() {
     for picture in &lines[2].pictures {
         assert!(!picture.panels[0].columns[4].is_running);
         let words = Drawing::from_picture(picture, Lang::En).texts().collect::<Vec<_>>().join(" ");
-        for part in ["Where is store 5?", "Not found: blacklisted"] {
+        for part in ["Where is TiKV 5?", "Not found: blacklisted"] {
             assert!(words.contains(part), "{part}: {words}");
         }
     }

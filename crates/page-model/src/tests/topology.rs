@@ -141,7 +141,7 @@ fn the_verdict_names_a_store_by_its_host() {
     }
 
     let verdict = view::judgement::Verdict::from_view(model.runs.cluster_view(0)).text(Lang::En);
-    assert!(verdict.contains("store kv-a1"), "{verdict}");
+    assert!(verdict.contains("kv-a1"), "{verdict}");
 }
 
 #[test]

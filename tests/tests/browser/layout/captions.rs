@@ -6,8 +6,9 @@ use tests::browser::Browser;
 
 /// Among the narrator's longest words: those after TiKV 1 has stopped at the end of tikv#18872.
 const SENTENCE: &str = "8.5.2: The problem is smaller, because writes paused for a while, so \
-    nothing canceled the snapshot for TiKV 3. One replica on TiKV 3 is still behind. 8.5.8: No \
-    such problem. In each release, other Regions take no writes.";
+                        nothing canceled the snapshot for TiKV 3. One replica on TiKV 3 is still \
+                        behind. 8.5.8: The problem does not occur. In each release, writes to \
+                        other Regions fail.";
 const HEADLINE: &str =
     "TiKV 3 stopped. As before, only the proposed fix can write to every Region.";
 

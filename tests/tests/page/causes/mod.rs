@@ -176,7 +176,7 @@ fn a_reset_of_the_tiflash_replicas_is_told_with_its_missing_wait() {
         let narration = play.narrate(STOCK);
         assert_eq!(narration.mechanism, Some(Mechanism::DeadLearner));
         assert_eq!(
-            narration.sentence.starts_with("The count went to 0 and straight back to 1"),
+            narration.sentence.starts_with("The replica count went to 0 and back to 1"),
             lacks_wait,
             "{narration:?}"
         );

@@ -65,8 +65,8 @@ fn a_repair_names_the_event_that_has_ended_the_fault() {
             "writes paused for a while, so nothing canceled the snapshot for TiKV 3",
         ),
         ("tikv-18458", "add store 504 tiflash zone dc2", "PD added a new learner on TiFlash 504"),
-        ("pd-10350", "add store 6 tikv", "PD took all replicas off TiKV 4"),
-        ("cache-masks-the-change", "start store 4", "TiKV 4 has registered with PD"),
+        ("pd-10350", "add store 6 tikv", "PD moved all replicas off TiKV 4"),
+        ("cache-masks-the-change", "start store 4", "TiKV 4 has registered, so PD knows"),
         ("tikv-19980", "restart store 1,2,3,4,5,6", "a restart clears a store's blacklist"),
     ] {
         let sentence = after(incident, lines, 180).narrate_with_symptom().sentence;

@@ -101,8 +101,8 @@ fn one_failure_with_two_outcomes_has_a_clause_for_each_release() {
     assert_eq!(narration.headline, "TiKV 1 stopped, and only Fix can still write to this Region.");
     assert_eq!(
         narration.sentence,
-        "Bug: Writes fail, because TiKV 3 still lacks its snapshot. \
-         Fix: Region 30 takes writes, but other Regions do not."
+        "Bug: Writes fail, because TiKV 3 is still waiting for a snapshot. Fix: Region 30 takes \
+         writes, but other Regions do not."
     );
     assert_eq!(
         pair.amounts(ContrastMeasure::Verdict, Some(region)),
@@ -123,7 +123,7 @@ fn elections_elsewhere_are_told_of_neither_one_release_nor_the_enlarged_region()
 
     assert!(narration.sentence.starts_with("Bug: "), "{narration:?}");
     let line = narration.elsewhere.expect("TiKV 1 has led other Regions");
-    assert_eq!(line.text, "In each release, other Regions take no writes.");
+    assert_eq!(line.text, "In each release, writes to other Regions fail.");
     for (region, is_elsewhere) in [(RegionId(30), true), (line.region, false)] {
         let scene = Scene::with_zoom(ZoomLevel::Region(region));
         let values = Measurement::for_each_cluster(ContrastMeasure::Verdict, &pair.views(), &scene);
@@ -138,7 +138,7 @@ fn giving_up_the_tiflash_replica_leaves_the_symptom_open() {
 
     let sentence = pair.narrate_with_symptom().sentence;
 
-    assert!(sentence.starts_with("Bug: Only a new TiFlash replica can show"), "{sentence}");
+    assert!(sentence.starts_with("Bug: To see whether the problem is gone"), "{sentence}");
 }
 
 #[test]
@@ -217,7 +217,7 @@ fn a_new_store_that_gets_nothing_is_told_as_empty() {
     pair.enter("add store 503 tiflash", 20);
 
     let narration = pair.narrate(None);
-    assert_eq!(narration.headline, "TiFlash 503 joined, and is still empty.");
+    assert_eq!(narration.headline, "TiFlash 503 joined and is still empty.");
     assert!(narration.stages.iter().all(|stage| stage.changed_stores.is_empty()));
 }
 

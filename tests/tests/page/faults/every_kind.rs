@@ -54,7 +54,7 @@ const FAULT_KINDS: &[FaultKind] = &[
     kind("slow disk of", "slow disk of TARGET by 30s", STORES, &["slow", "takes 30000 ms"]),
     kind("skew clock of", "skew clock of TARGET by 1m", STORES, &["clock"]),
     kind("cut", "cut OTHERS TARGET", STORES_AND_PD, &["cut off"]),
-    kind("cut", "cut OTHERS -> TARGET", STORES, &["hears no other", "cannot reach"]),
+    kind("cut", "cut OTHERS -> TARGET", STORES, &["no longer arrive", "cannot reach"]),
     kind("delay", "delay OTHERS TARGET 60s", STORES, &["longer"]),
     kind("drop", "drop OTHERS TARGET", STORES, &["dropped"]),
     kind("drop", "drop MsgAppend OTHERS TARGET", STORES, &["dropped"]),

@@ -73,7 +73,10 @@ fn click_until_end(screen: &mut Screen, clicks: &mut Vec<Click>) -> Result<()> {
             Some(Suggestion::Watch) => screen.wait(MINUTE),
             Some(Suggestion::StartOver) if Verdict::from_view(screen.view(0)).is_hopeless() => {
                 let words = screen.words();
-                ensure!(words.contains("needs a survivor"), "nothing helps, without a reason");
+                ensure!(
+                    words.contains("needs at least one surviving"),
+                    "nothing helps, without a reason"
+                );
                 return Ok(());
             }
             other => bail!("the harm stays, and the filled button is {other:?}"),

@@ -76,7 +76,7 @@ fn one_lost_member_of_pd_is_replaced() -> Result<()> {
     let clicks = follow_button(&mut screen)?;
 
     assert_eq!(labels(&clicks), ["Replace PD's lost member"]);
-    assert!(clicks[0].words.contains("PD gave up its lost members"), "{}", clicks[0].words);
+    assert!(clicks[0].words.contains("PD's lost members were removed"), "{}", clicks[0].words);
     assert_eq!(running_members(&screen), 3);
     Ok(())
 }
@@ -88,7 +88,7 @@ fn one_click_rebuilds_pd_from_its_survivor() -> Result<()> {
     let clicks = follow_button(&mut screen)?;
 
     assert_eq!(labels(&clicks), ["Rebuild PD from its surviving member"]);
-    assert!(clicks[0].words.contains("PD gave up its other members"), "{}", clicks[0].words);
+    assert!(clicks[0].words.contains("PD's other members were replaced"), "{}", clicks[0].words);
     assert_eq!(running_members(&screen), 3);
     Ok(())
 }
@@ -110,7 +110,7 @@ fn pd_without_a_survivor_is_deployed_anew() -> Result<()> {
     let clicks = follow_button(&mut screen)?;
 
     assert_eq!(labels(&clicks)[..2], ["Deploy a new PD", "Rebuild PD with the old cluster ID"]);
-    assert!(clicks[0].words.contains("The old PD is given up"), "{}", clicks[0].words);
+    assert!(clicks[0].words.contains("The old PD is gone for good"), "{}", clicks[0].words);
     assert!(screen.view(0).tables.iter().any(|table| table.replica_count == 2));
     Ok(())
 }
@@ -154,8 +154,16 @@ mod slow {
 
         let labels = labels(&clicks);
         assert_eq!(labels[..2], ["Rebuild PD from its surviving member", "Run unsafe recovery"]);
-        assert!(clicks[0].words.contains("PD gave up its other members"), "{}", clicks[0].words);
-        assert!(clicks[1].words.contains("The recovery gave up 6 stores"), "{}", clicks[1].words);
+        assert!(
+            clicks[0].words.contains("PD's other members were replaced"),
+            "{}",
+            clicks[0].words
+        );
+        assert!(
+            clicks[1].words.contains("Unsafe recovery removed 6 stores"),
+            "{}",
+            clicks[1].words
+        );
         assert_eq!(labels[2..4], ["Add 2 TiKV stores, each in a new zone", "Add 2 TiFlash stores"]);
         assert!(!is_harmed(&screen));
         assert_eq!(running_members(&screen), 3);

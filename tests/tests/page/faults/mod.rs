@@ -125,7 +125,7 @@ fn why_says_that_one_lagging_copy_fails_analytics_and_lists_the_stages() {
 
     let answer = screen.model.shown.panel().why.clone().expect("it was asked");
     let (_, mechanism) = answer.narrated.clone().expect("it is about the headline");
-    assert!(mechanism.text(Lang::En).contains("if one of them has fallen behind"), "{mechanism:?}");
+    assert!(mechanism.text(Lang::En).contains("if one has fallen behind"), "{mechanism:?}");
     assert!(format!("{:?}", answer.stages).contains("is not applying its Raft log"), "{answer:?}");
 }
 
@@ -290,7 +290,7 @@ fn a_stuck_scale_in_is_not_why_a_store_is_out_of_reach() {
     let screen =
         after("pd-ctl store delete 5; stop store 5; cut 1,2 5; wait 1m; start store 5; wait 30s");
 
-    let start = "TiKV 5 runs, but is still out of reach. TiKV 5 is cut off from TiKV 1 and 2. ";
+    let start = "TiKV 5 is running but still unreachable. TiKV 5 is cut off from TiKV 1 and 2. ";
     assert!(screen.words().starts_with(start), "{}", screen.words());
 }
 
@@ -320,13 +320,13 @@ fn an_eviction_that_pd_cannot_carry_out_is_not_told_as_done() {
 
     assert!(screen.view(0).matrix.rows.iter().any(|row| row.leader == Some(sim::StoreId(1))));
     let words = screen.words();
-    assert!(words.starts_with("PD is asked to move all leaders off TiKV 1"), "{words}");
+    assert!(words.starts_with("You asked PD to move all leaders off TiKV 1"), "{words}");
 }
 
 #[test]
 fn pd_is_back_only_if_it_was_away() {
     for (stop, headline) in
-        [("stop pd", "PD is back"), ("stop pd 2", "PD has its stopped members back")]
+        [("stop pd", "PD is back"), ("stop pd 2", "PD's stopped members have returned")]
     {
         let screen = after(&format!("{stop}; wait 1m; start pd; wait 30s"));
 

@@ -96,7 +96,7 @@ fn a_rule_that_asks_for_a_label_gets_a_store_with_it() {
     let mut screen = three_zones(&format!("{labels}; {policy}; wait 5m"));
 
     let why = screen.ask_why();
-    assert!(why.contains("oo few stores have `disk in ssd`"), "{why}");
+    assert!(why.contains("oo few stores have the labels `disk in ssd`"), "{why}");
     assert_eq!(follow_until_healthy(&mut screen), ["Add a TiKV store"]);
 }
 

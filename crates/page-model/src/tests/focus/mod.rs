@@ -104,7 +104,7 @@ fn why_stays_true_while_time_passes_and_dates_an_earlier_event() {
     assert!(why_state(&model).starts_with("At 00:"), "{}", why_state(&model));
 
     send(&mut model, Msg::Seek(SeekTarget::Event(ClusterEvent { cluster: 0, id: stop })));
-    assert_eq!(model.shown.narration().headline, "Store 1 stopped.");
+    assert_eq!(model.shown.narration().headline, "TiKV 1 stopped.");
     assert_eq!(model.shown.focus().inspected.store, Some(StoreId(1)));
 }
 
@@ -149,7 +149,7 @@ fn the_incident_ends_with_its_last_step_and_diverges_in_one_region_of_both_relea
     send(&mut model, Msg::Seek(SeekTarget::Divergence));
     assert_eq!(
         model.shown.narration().headline,
-        "The releases diverge: 8.5.2 keeps 2 dead learners listed."
+        "The releases diverge: 8.5.2 keeps 2 dead learners as members."
     );
     assert!(model.shown.narration().sentence.ends_with("began at 02:05, and is shown at 02:23."));
     let markers = model.runs.current.timeline().markers().iter();

@@ -122,7 +122,7 @@ fn one_experiment_opens_the_address_caches_and_makes_lookups_fail() {
     let mut visitor = after(&[]);
 
     visitor.click("Fail something");
-    visitor.choose("Stop TiKV 2, and make PD forget it");
+    visitor.choose("Stop TiKV 2 and make PD forget it");
     assert!(visitor.model.shown.focus().scene.layers.has(Layer::Caches));
     visitor.watch();
 
@@ -140,7 +140,7 @@ fn one_experiment_opens_the_address_caches_and_makes_lookups_fail() {
 
 #[test]
 fn a_failing_lookup_leads_to_its_fix_and_to_the_risk_of_that() {
-    let mut model = after(&["Fail something > Stop TiKV 2, and make PD forget it"]).model;
+    let mut model = after(&["Fail something > Stop TiKV 2 and make PD forget it"]).model;
 
     send(&mut model, Msg::SidePanel(SidePanelMsg::AskNarrator));
     let why = model.shown.panel().why.clone().expect("it is open");
@@ -155,7 +155,7 @@ fn a_failing_lookup_leads_to_its_fix_and_to_the_risk_of_that() {
         replay(&mut model);
         let narration = model.shown.narration();
         assert!(narration.sentence.contains(words), "{narration:?}");
-        assert!(!narration.headline.contains("better off"), "{narration:?}");
+        assert!(!narration.headline.contains("does better"), "{narration:?}");
     }
 }
 

@@ -12,7 +12,7 @@ fn lab_after(lines: &[&str], tab: Tab) -> Model {
 #[test]
 fn an_inspector_answers_in_one_sentence_for_both_releases() {
     let cases: [(&[&str], Tab, &str); 4] = [
-        (&[], Tab::Region, "TiKV 1 leads, with 3 of 3 voters working."),
+        (&[], Tab::Region, "TiKV 1 is the leader, with 3 of 3 voters working."),
         (
             &["switch 1", "switch 2"],
             Tab::Region,
@@ -68,7 +68,7 @@ fn events_of_one_kind_share_a_row() {
 #[test]
 fn the_events_list_the_elections_and_moves_that_follow_an_action() {
     for (line, expected) in [
-        ("stop store 1", "became leader"),
+        ("stop store 1", "became the leader"),
         ("pd-ctl scheduler add evict-leader-scheduler 2", "operator evict-leader"),
         ("add store 6 tikv", "operator balance-region"),
     ] {

@@ -43,10 +43,10 @@ fn each_bar_offers_split_and_merge_in_its_first_menu() {
     click_bar_of_pd(&mut visitor);
     assert_eq!(
         visitor.menu_labels()[..4],
-        ["Split Region 60", "Merge it into a neighbor", "Write a row", "See it from close by"]
+        ["Split Region 60", "Merge it into a neighbor", "Write a row", "Zoom in on this Region"]
     );
     let menu = visitor.model.choices.overlays.menu.as_ref().expect("it is open");
-    assert_eq!(menu.items[1].disabled_reason(), Some("This Region has all rows of its table."));
+    assert_eq!(menu.items[1].disabled_reason(), Some("This is the only Region of its table."));
 
     visitor.choose("Split");
     visitor.watch();
@@ -64,7 +64,7 @@ fn escape_returns_to_the_key_ranges_in_which_the_region_was_opened() {
     let mut visitor = Visitor::new("Key ranges");
     let ranges = visitor.model.shown.focus().scene.zoom;
     click_bar_of_pd(&mut visitor);
-    visitor.choose("See it from close by");
+    visitor.choose("Zoom in on this Region");
     let model = &mut visitor.model;
     assert_eq!(model.shown.focus().scene.region(), Some(RegionId(60)));
 
@@ -138,7 +138,7 @@ mod slow {
 
         recover_and_reconnect(&mut visitor);
         let (_, outcome) = visitor.transcript.rsplit_once("the recovery goes on").expect("it does");
-        assert!(outcome.contains("Recovery has finished, but a dead learner stays listed."));
+        assert!(outcome.contains("Recovery has finished, but a dead learner is still a member."));
         assert!(!outcome.contains("TiKV 5"), "{outcome}");
 
         visitor.act("switch 503");

@@ -168,7 +168,7 @@ fn a_stop_beside_a_full_disk_is_blamed_for_the_failing_writes() {
     let visitor = after(&["store 2 > Fill the disk", "switch 5"]);
     assert_eq!(
         visitor.model.shown.narration().headline,
-        "TiKV 5 stopped: too few voters with room are left."
+        "TiKV 5 stopped, so too few voters have disk space."
     );
     assert!(visitor.model.shown.narration().sentence.contains("disk of TiKV 2 is full"));
     let visitor = after(&["switch 5", "store 2 > Fill the disk"]);
@@ -185,7 +185,7 @@ fn the_headline_names_what_a_second_action_has_done_to_the_writes() {
         ),
         (
             ["store 2 > More > Pause applying", "replica 2 > Make it the leader"],
-            "TiKV 2 is asked to lead Region 60. Writes fail.",
+            "You asked TiKV 2 to lead Region 60. Writes fail.",
         ),
         (["PD > Stop PD", "store 1 > Restart"], "TiKV 1 cannot finish starting without PD."),
     ] {
@@ -225,7 +225,7 @@ fn a_replica_is_not_almost_ready_while_a_tiflash_store_does_not_answer() {
 
 #[test]
 fn a_voter_whose_messages_are_all_dropped_does_not_count_towards_the_majority() {
-    let mut visitor = after(&["replica 2 > More > Drop messages of this peer"]);
+    let mut visitor = after(&["replica 2 > More > Drop messages of this replica"]);
     let accepts_writes = |visitor: &Visitor| {
         !visitor.model.runs.cluster_view(0).matrix.outages.contains_key(&RegionId(60))
     };
@@ -244,7 +244,7 @@ fn discarded_writes_are_not_counted_for_an_old_leader_that_still_holds_them() {
 
 #[test]
 fn writes_are_not_promised_before_the_restarts_of_the_same_action() {
-    let mut visitor = after(&["Fail something > Stop TiKV 2, and make PD forget it"]);
+    let mut visitor = after(&["Fail something > Stop TiKV 2 and make PD forget it"]);
     let (before, after) = visitor.transcript.split_once("The stores restarted").expect("they do");
     assert!(!before.contains("can resume") && after.contains("can resume"), "{before}{after}");
 
@@ -293,7 +293,7 @@ fn without_the_slow_link_the_recovery_ends_with_why_the_bug_did_not_strike() {
     let visitor =
         after(&["link 5 > Restore the link", "Fail something > Fail zone dc1", "Unsafe recovery"]);
     let narration = visitor.model.shown.narration();
-    assert_eq!(narration.headline, "Writes work again, and the bug did not strike.");
+    assert_eq!(narration.headline, "Writes work again, and the bug did not occur.");
     assert!(narration.sentence.contains("ahead of the last voter"), "{}", narration.sentence);
 }
 

@@ -9,7 +9,7 @@ use crate::tests::classroom;
 #[test]
 fn a_store_without_its_disk_is_not_said_to_go_on_serving() {
     let transcript = after(&["store 2 > Lose the disk", "suggestion", "suggestion"]).transcript;
-    assert!(transcript.contains("rebuilds each of its replicas on another store"), "{transcript}");
+    assert!(transcript.contains("has rebuilt all its replicas on other stores"), "{transcript}");
     assert!(!transcript.contains("goes on serving"), "{transcript}");
 }
 
@@ -17,7 +17,7 @@ fn a_store_without_its_disk_is_not_said_to_go_on_serving() {
 fn dead_learners_are_counted_and_the_last_voter_is_not_given_up() {
     let mut visitor = after(&["Fail something > Fail zone dc1", "switch 502", "Unsafe recovery"]);
     let sentence = &visitor.model.shown.narration().sentence;
-    let clause = "8.5.2: Writes work again, but 2 dead learners stay listed. 8.5.8: ";
+    let clause = "8.5.2: Writes work again, but 2 dead learners are still members. 8.5.8: ";
     assert!(sentence.starts_with(clause), "{sentence}");
 
     visitor.act("switch 5");
@@ -49,7 +49,7 @@ fn the_narrator_gives_no_advice_during_a_task() {
     let mut model = classroom::opened("?lesson=majority", "");
     classroom::lesson(&mut model, LessonMsg::ToTask);
     classroom::until(&mut model, |model| model.state().lesson_stage() == Some(LessonStage::Task));
-    assert_eq!(model.shown.narration().sentence, "A write needs most of the voters.");
+    assert_eq!(model.shown.narration().sentence, "A write needs a majority of the voters.");
 }
 
 #[test]

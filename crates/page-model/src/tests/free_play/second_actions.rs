@@ -55,7 +55,10 @@ fn trouble_that_is_older_than_the_action_is_not_blamed_on_it() {
 
 #[test]
 fn an_action_without_effect_says_so() {
-    assert_headlines(&[(&["store 2 > More > Delete the other files"], "There was no such fault.")]);
+    assert_headlines(&[(
+        &["store 2 > More > Delete the other files"],
+        "There was no such fault to clear.",
+    )]);
     let visitor = after(&["switch 2", "store 2 > More > Fill the disk"]);
     assert!(visitor.model.shown.narration().sentence.ends_with("no effect until you start it."));
 }
@@ -79,13 +82,13 @@ fn a_change_that_pd_or_tikv_holds_back_is_not_told_as_progress() {
 fn analytics_fail_when_the_last_tiflash_replica_gets_no_writes() {
     assert_headlines(&[(
         &["switch 502", "store 503 > More > Pause applying"],
-        "TiFlash 503 stopped applying its logs: analytics on table stock fail.",
+        "TiFlash 503 stopped applying writes: analytics on table stock fail.",
     )]);
 }
 
 #[test]
 fn no_election_is_awaited_while_the_last_follower_loses_all_messages() {
-    let mut visitor = after(&["replica 2 > More > Drop messages of this peer", "switch 1"]);
+    let mut visitor = after(&["replica 2 > More > Drop messages of this replica", "switch 1"]);
     let headline = "TiKV 1 stopped: no majority is left, so writes stop.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
     assert_eq!(visitor.button(), "Start TiKV 1");
@@ -104,7 +107,7 @@ fn a_cut_off_learner_is_neither_the_cause_nor_the_cure_of_a_lost_majority() {
 #[test]
 fn a_store_that_restarts_while_it_is_cut_off_can_be_brought_back() {
     let mut visitor = after(&["store 2 > Isolate", "store 2 > Restart"]);
-    assert_eq!(visitor.model.shown.narration().headline, "TiKV 2 started, and waits for PD.");
+    assert_eq!(visitor.model.shown.narration().headline, "TiKV 2 started and waits for PD.");
     assert_eq!(visitor.button(), "Restore the cut links");
     visitor.act("suggestion");
     assert!(visitor.model.runs.cluster_view(0).matrix.stores.iter().all(|store| store.is_up()));
@@ -121,13 +124,13 @@ fn the_switch_stops_a_store_that_waits_for_pd() {
 #[test]
 fn the_filled_button_rebuilds_a_pd_that_has_started_from_empty_disks() {
     let mut visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
-    let headline = "PD runs, but no longer knows this cluster, so writes fail.";
+    let headline = "PD runs but no longer knows this cluster, so writes fail.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
     assert_eq!(visitor.button(), "Rebuild PD with the old cluster ID");
     visitor.act("suggestion");
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, RULE_IS_MISSING);
-    assert!(narration.sentence.starts_with("PD was rebuilt, and knows all 5 stores. "));
+    assert!(narration.sentence.starts_with("PD was rebuilt and knows all 5 stores. "));
 }
 
 #[test]
@@ -135,10 +138,7 @@ fn undo_says_what_it_has_taken_back_until_the_next_action() {
     let mut visitor = after(&["switch 502", "switch 2"]);
     send(&mut visitor.model, Msg::Branch(BranchMsg::Undo));
     replay(&mut visitor.model);
-    assert_eq!(
-        visitor.model.choices.undo_note.as_deref(),
-        Some(r#"You undid "TiKV 2 stopped", and are back here."#)
-    );
+    assert_eq!(visitor.model.choices.undo_note.as_deref(), Some(r#"You undid "TiKV 2 stopped"."#));
     visitor.click("switch 503");
     assert_eq!(visitor.model.choices.undo_note, None);
 }
@@ -149,7 +149,7 @@ fn no_replica_is_awaited_once_its_rule_is_deleted() {
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, RULE_IS_MISSING);
     assert!(narration.sentence.starts_with("PD's TiFlash rule for table stock is deleted. "));
-    assert_eq!(visitor.button(), "Set 0 TiFlash replicas, wait, set them again");
+    assert_eq!(visitor.button(), "Remove TiFlash replicas, wait, add them back");
 }
 
 #[test]
@@ -171,7 +171,7 @@ fn a_tiup_command_that_ends_at_once_is_not_called_running() {
 fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
     assert_headlines(&[(
         &["store 2 > Isolate", "replica 2 > Make it the leader"],
-        "TiKV 2 cannot take the lead of Region 60.",
+        "TiKV 2 cannot become the leader of Region 60.",
     )]);
     let visitor =
         after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery > Run"]);
@@ -208,7 +208,7 @@ fn a_stopped_pd_marks_no_store_as_down() {
 #[test]
 fn a_cluster_is_not_called_healthy_while_a_replica_is_cut_off_or_gone() {
     let health = |visitor: &Visitor| visitor.model.runs.verdict(0).health;
-    let visitor = after(&["replica 2 > More > Drop messages of this peer"]);
+    let visitor = after(&["replica 2 > More > Drop messages of this replica"]);
     assert_eq!(health(&visitor), Health::Degraded);
 
     let mut visitor = after(&[]);
@@ -230,11 +230,7 @@ fn a_cluster_is_not_called_healthy_while_a_replica_is_cut_off_or_gone() {
 #[test]
 fn no_election_promises_writes_that_it_will_not_bring_back() {
     let visitor = after(&["store 1 > Fill the disk", "store 2 > Lose the disk"]);
-    assert!(
-        visitor.transcript.contains("and a write needs room on their disks"),
-        "{}",
-        visitor.transcript
-    );
+    assert!(visitor.transcript.contains("Writes also need free space"), "{}", visitor.transcript);
     let visitor = after(&["PD > Stop PD", "PD > More > Lose the disks", "PD > Start PD"]);
     assert!(
         visitor.transcript.contains("PD is starting with empty disks."),
@@ -247,7 +243,7 @@ fn no_election_promises_writes_that_it_will_not_bring_back() {
 fn a_store_with_a_full_disk_does_not_take_the_lead() {
     assert_headlines(&[(
         &["store 1 > Fill the disk", "replica 1 > Make it the leader"],
-        "TiKV 1 cannot take the lead of Region 60.",
+        "TiKV 1 cannot become the leader of Region 60.",
     )]);
 }
 
@@ -272,7 +268,7 @@ fn why_explains_a_needless_recovery_and_a_down_store_that_cannot_be_replaced() {
     let visitor = after(&["switch 2", "Unsafe recovery > Run"]);
     assert_eq!(
         visitor.model.shown.narration().headline,
-        "Recovery has finished, and gave up TiKV 2."
+        "Unsafe recovery has finished and removed TiKV 2."
     );
     assert_eq!(mechanism(&visitor), Some(Mechanism::GiveUp));
     let visitor = after(&["switch 5", "switch 1", "Skip"]);
@@ -314,7 +310,7 @@ fn the_picture_leaves_the_tours_scene_after_a_click_on_a_switch() {
 #[test]
 fn a_full_leader_is_not_said_to_fall_behind() {
     let transcript = after(&["store 1 > Fill the disk"]).transcript;
-    assert!(transcript.contains("it hands over when the next one arrives"), "{transcript}");
+    assert!(transcript.contains("hand over to other stores at the next write"), "{transcript}");
     assert!(!transcript.contains("falls behind"), "{transcript}");
 }
 
@@ -336,7 +332,7 @@ fn an_empty_store_leaves_although_scheduling_is_halted() {
     assert!(!visitor.transcript.contains(", but scheduling"), "{}", visitor.transcript);
     assert_eq!(
         visitor.model.shown.narration().headline,
-        "TiKV 6 is empty, and has left the cluster."
+        "TiKV 6 is empty and has left the cluster."
     );
 }
 
@@ -489,7 +485,7 @@ fn the_headline_counts_the_failing_regions_as_the_picture_does() {
     let narration = visitor.model.shown.narration();
     let count =
         visitor.model.runs.verdict(0).unavailable_region_count().expect("Regions are unavailable");
-    assert_eq!(narration.headline, format!("TiKV 5 stopped, and {count} Regions take no writes."));
+    assert_eq!(narration.headline, format!("TiKV 5 stopped, and writes fail in {count} Regions."));
     assert!(narration.sentence.starts_with("TiKV 2 and 5 are stopped."), "{}", narration.sentence);
 }
 

@@ -16,7 +16,7 @@ pub(super) struct ChangeRule {
 
 pub(super) const RULES: &[ChangeRule] = &[
     ChangeRule {
-        phrases: &["leads now", "leads region # now", "won the election"],
+        phrases: &["is the leader now", "leads region # now", "won the election"],
         is_true: |run| run.was_elected(),
     },
     ChangeRule {
@@ -34,7 +34,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.lacks_leader() || !run.cluster.pd().gives_timestamps(),
     },
     ChangeRule {
-        phrases: &["each is a raft group"],
+        phrases: &["each half has its own leader"],
         is_true: |run| {
             run.since_action(
                 |kind| matches!(kind, E::RegionSplit { region, .. } if run.is_region(region.id)),
@@ -42,7 +42,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         },
     },
     ChangeRule {
-        phrases: &["started as the new"],
+        phrases: &["started as a new store"],
         is_true: |run| {
             run.since_action(
                 |kind| matches!(kind, E::StoreReplaced { by, .. } if run.is_store(*by)),
@@ -54,7 +54,7 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.since_action(|kind| *kind == E::PdLeaderElected),
     },
     ChangeRule {
-        phrases: &["writes work again", "recovery forced"],
+        phrases: &["writes work again", "made a surviving replica the leader"],
         is_true: |run| run.was_leader_forced() || run.was_region_recreated(),
     },
     ChangeRule { phrases: &["created empty regions"], is_true: |run| run.was_region_recreated() },
@@ -70,15 +70,16 @@ pub(super) const RULES: &[ChangeRule] = &[
         phrases: &[
             "# is back",
             "are back",
-            "back at work",
+            "working again",
             "there work again",
-            "links work again",
-            "reliable again",
+            "connected again",
+            "network works again",
+            "back to normal",
         ],
         is_true: |run| run.has_returned() || run.has_pd_started(),
     },
     ChangeRule {
-        phrases: &["towards the majority again"],
+        phrases: &["count toward the majority"],
         is_true: |run| run.has_returned() && run.has_voter_on(|store| run.is_store(store)),
     },
     ChangeRule {
@@ -87,13 +88,13 @@ pub(super) const RULES: &[ChangeRule] = &[
     },
     ChangeRule { phrases: &["a restart ended the retries"], is_true: |run| run.has_started() },
     ChangeRule {
-        phrases: &["and registered again", "# has registered with pd"],
+        phrases: &["and registered again", "# has registered, so pd"],
         is_true: |run| {
             run.since_action(|kind| matches!(kind, E::StoreRegistered(id) if run.is_store(*id)))
         },
     },
     ChangeRule {
-        phrases: &["is now a tombstone", "took all replicas off"],
+        phrases: &["is now a tombstone", "moved all replicas off"],
         is_true: |run| run.has_become(StoreStatus::Tombstone),
     },
     ChangeRule {
@@ -101,7 +102,12 @@ pub(super) const RULES: &[ChangeRule] = &[
         is_true: |run| run.has_become(StoreStatus::Up),
     },
     ChangeRule {
-        phrases: &["and then removed it", "pd replaced", "pd removed a lagging replica"],
+        phrases: &[
+            "and then removed it",
+            "pd replaced",
+            "pd rebuilt the",
+            "pd removed a lagging replica",
+        ],
         is_true: |run| run.have_members_changed(),
     },
     ChangeRule {
@@ -150,7 +156,7 @@ const TIMELESS: &[&str] = &[
     "start tikv",
     "start the stopped",
     "run unsafe recovery again",
-    "set the replicas again",
+    "set the replica count again",
     "registers it again",
     "to register again",
     "not registered again",
@@ -159,7 +165,7 @@ const TIMELESS: &[&str] = &[
     "would rebuild",
     "from now on",
     "for now",
-    "only a backup helps now",
+    "only a backup can help now",
 ];
 
 /// Good news, which has to go on with "because" and a phrase of the [`RULES`].

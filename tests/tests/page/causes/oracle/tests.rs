@@ -118,8 +118,8 @@ fn each_statement_of_change_is_rejected_after_an_action_that_changes_nothing() {
 fn only_the_winner_of_an_election_leads_now() {
     let play = after(&["pd-ctl operator add transfer-leader 60 2"]);
     for (sentence, is_true) in [
-        ("TiKV 2 leads now.", true),
-        ("TiKV 5 leads now.", false),
+        ("TiKV 2 is the leader now.", true),
+        ("TiKV 5 is the leader now.", false),
         ("TiKV 2 leads Region 50 now.", false),
     ] {
         assert_eq!(
