@@ -9,7 +9,7 @@
 //!
 //! From the bottom up: [`migration`] updates old formats, `file` parses a scenario, [`library`] and
 //! [`revision`] have the built-in ones, [`deal`] places a drill on a user's cluster, `run` plays
-//! and judges a scenario, and `link` saves a run.
+//! and judges a scenario, `link` saves a run, and `renaming` replaces a user's names in it.
 //!
 //! This crate uses no screen, clock or file system: a scenario arrives as text.
 
@@ -31,6 +31,8 @@ pub mod divergence;
 mod run;
 
 mod link;
+
+mod renaming;
 
 pub use commands::{
     Bound, Candidate, ClusterMeasure, Completion, CompletionNames, Condition, DEFAULT_LIMIT_MS,
@@ -67,6 +69,7 @@ pub use link::{
     RecordedOutcome, SavedRun, SavedScreen, parse_moment,
 };
 pub use release_note::{is_unknown_release, release_named, release_note};
+pub use renaming::RenamedRun;
 pub use run::record::{
     ClusterConfig, ExerciseStatus, RecordedInput, Replay, RunInput, RunRecord, can_continue_in,
 };

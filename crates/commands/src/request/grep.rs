@@ -44,6 +44,11 @@ impl Grep {
         is_simple.then_some(Grep { pattern, ignore_case, invert, counts, before, after })
     }
 
+    /// The pattern, for replacing names in it.
+    pub fn pattern_mut(&mut self) -> &mut String {
+        &mut self.pattern
+    }
+
     /// Whether grep prints the line: it contains an alternative, or with `-v` none.
     fn selects(&self, line: &str) -> bool {
         let is_same = |(wanted, actual): (u8, &u8)| {

@@ -42,7 +42,7 @@ pub struct Exercise {
     /// The conditions that have to hold in the end.
     pub goals: Vec<ConditionCheck>,
     /// The author's wording of goals (`say`), each with the goal's index.
-    pub(super) wordings: Vec<(usize, Text)>,
+    pub(crate) wordings: Vec<(usize, Text)>,
     /// Hints that are given on request, one after the other.
     pub hints: Vec<Text>,
     /// Hints that respond to what was tried.

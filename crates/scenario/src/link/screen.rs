@@ -20,7 +20,7 @@ use commands::words::Words;
 
 use super::{LinkError, OpenedRun, SavedRun, encode_run_link, file, outcome};
 use crate::run::Run;
-use crate::run::record::RunInput;
+use crate::run::record::{RunInput, RunRecord};
 
 /// The keyword of a line about what is shown.
 pub(super) const VIEW: &str = "view";
@@ -49,7 +49,17 @@ impl SavedScreen {
     /// # Errors
     /// If the link could not be opened again.
     pub fn to_link(&self, saved: &SavedRun, run: &Run) -> Result<String, LinkError> {
-        let outcome = outcome::format_outcome(run, &saved.record);
+        self.to_link_with_outcome(saved, run, &saved.record)
+    }
+
+    /// The link to `saved`, with the outcome of `run` if that has reached the end of `record`.
+    pub(crate) fn to_link_with_outcome(
+        &self,
+        saved: &SavedRun,
+        run: &Run,
+        record: &RunRecord,
+    ) -> Result<String, LinkError> {
+        let outcome = outcome::format_outcome(run, record);
         let text = format!("{}{self}{outcome}", saved.to_short_file());
         OpenedRun::validate_link(encode_run_link(&text))
     }
