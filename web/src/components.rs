@@ -14,6 +14,7 @@
 
 mod wrappers;
 mod cluster_names;
+mod keep_names;
 mod links;
 mod platform;
 mod why_button;

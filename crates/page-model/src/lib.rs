@@ -46,6 +46,8 @@ pub struct Model {
     needs_redraw: bool,
     /// The runs that the story editor plays behind the screen.
     editor_runs: update::editor::EditorRuns,
+    /// The page with the renamed run, while the share dialog takes its pictures from there.
+    renamed_page: Option<Box<Model>>,
 }
 
 impl Model {
@@ -82,6 +84,7 @@ impl Model {
             awaiting_library: None,
             needs_redraw: false,
             editor_runs: Default::default(),
+            renamed_page: None,
         };
         model.list_incidents();
         model.refresh();

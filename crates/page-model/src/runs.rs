@@ -124,6 +124,8 @@ pub struct StoredRun {
     pub scenario: Rc<Scenario>,
     pub record: RunRecord,
     pub bookmarks: Bookmarks,
+    /// See [`Session::keeps_names`].
+    pub keeps_names: bool,
     pub kind: RunKind,
     /// Notices of migration, for when the run is shown.
     pub notices: Vec<Text>,
@@ -270,6 +272,7 @@ impl Runs {
             notices: Vec::new(),
             scenario: scenario.clone(),
             bookmarks: bookmarks.clone(),
+            keeps_names: self.current.keeps_names,
             // During a replay, the newest view is not that of the run's end.
             last_frame: if self.current.is_replaying() {
                 None
@@ -367,10 +370,12 @@ impl Runs {
     /// Makes the saved run with this number the current one, and begins to replay it.
     pub(crate) fn switch_to(&mut self, number: u32) {
         let Some(index) = self.saved.iter().position(|run| run.number == number) else { return };
-        let StoredRun { scenario, record, bookmarks, kind, notices, .. } = self.saved.remove(index);
+        let StoredRun { scenario, record, bookmarks, keeps_names, kind, notices, .. } =
+            self.saved.remove(index);
         let mut session = Session::open(scenario, record, AfterReplay::default());
         session.number = number;
         session.bookmarks = bookmarks;
+        session.keeps_names = keeps_names;
         session.is_viewed = kind == RunKind::Viewed;
         session.notices = notices;
         self.show(session);

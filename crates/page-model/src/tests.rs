@@ -452,6 +452,7 @@ mod platform;
 mod readiness;
 mod refused;
 mod reload;
+mod renamed;
 mod replica_stages;
 mod screen;
 mod sequence;

@@ -28,6 +28,7 @@ mod pace;
 mod panels;
 mod refresh;
 mod release_comparison;
+mod renamed_page;
 mod runs;
 mod saving;
 mod screen;

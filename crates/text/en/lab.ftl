@@ -489,7 +489,12 @@ view = View
 
 share = Share
 share-intro = Nothing is uploaded.
-share-has-names = The link, the picture and the files contain your host names, labels and table names.
+share-keep-names = Keep my names
+share-names-replaced = Links, embeds, pictures and HTML files replace the names of your hosts, labels, tables and cluster with names such as tikv-3 and zone-1.
+share-names-kept = Links, embeds, pictures and HTML files contain the real names of your hosts, labels, tables and cluster.
+share-names-always-kept = Your names always stay in .scn files, drafts, lessons, drills, answers and the address bar.
+share-names-in-drill = A drill is always shared with the real names of your hosts, labels, tables and cluster.
+share-renaming = Drawing the picture with the new names…
 share-destination = The link opens
 share-moment = This moment
 share-moment-hint = Others see what you see and can continue from there.

@@ -462,7 +462,12 @@ view = 视图
 
 share = 分享
 share-intro = 不会上传任何内容。
-share-has-names = 链接、图片和文件中包含你的主机名、标签和表名。
+share-keep-names = 保留我的名称
+share-names-replaced = 链接、嵌入内容、图片和 HTML 文件会把你的主机名、标签、表名和集群名替换为 tikv-3、zone-1 这样的名称。
+share-names-kept = 链接、嵌入内容、图片和 HTML 文件中包含你真实的主机名、标签、表名和集群名。
+share-names-always-kept = .scn 文件、草稿、课程、演练、答案和地址栏始终保留你的名称。
+share-names-in-drill = 分享演练时，始终包含你真实的主机名、标签、表名和集群名。
+share-renaming = 正在用新名称绘制图片…
 share-destination = 链接打开的位置
 share-moment = 此刻
 share-moment-hint = 对方看到你所看到的，并从这里继续。

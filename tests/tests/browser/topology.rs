@@ -44,10 +44,39 @@ fn a_zone_of_a_pasted_topology_fails_in_the_playground() -> Result<()> {
     wait_for_text(&browser, "Fail zone b")?;
     browser.wait_for_rest()?;
     browser.find("#suggestion")?.click()?;
-    wait_for_text(&browser, "Zone b failed")?;
+    wait_for_text(&browser, "Zone b failed")
+}
 
+#[test]
+fn share_replaces_the_names_of_a_topology_until_they_are_kept() -> Result<()> {
+    let browser = Browser::blank()?;
+    browser.visit(PAGE)?;
+    // Without a second tab, the page opens the playground in its own.
+    browser.execute("window.open = () => null", &[])?;
+    paste(&browser, &three_zones(2))?;
+    browser.find("[data-try='group:1']")?.click()?;
+    wait_for_text(&browser, "Fail zone b")?;
+    browser.wait_for_rest()?;
+
+    let shared = || -> Result<[String; 2]> {
+        let script = "const { run, wide } = document.querySelector('.share-embed').dataset;
+            return [run, wide];";
+        let [link, poster]: [String; 2] = serde_json::from_value(browser.execute(script, &[])?)?;
+        Ok([scenario::file_from_link(&link).ok().context("it is a link")?, poster])
+    };
     browser.test_id("open-share")?.click()?;
-    browser.test_id("has-names").map(drop)
+    browser.find(".share-preview svg")?;
+    for text in shared()? {
+        ensure!(text.contains("tikv-1") && !text.contains("kv-a1"), "{text}");
+    }
+
+    browser.test_id("keep-names")?.click()?;
+    reload(&browser)?;
+    browser.test_id("open-share")?.click()?;
+    for text in shared()? {
+        ensure!(text.contains("kv-a1"), "{text}");
+    }
+    Ok(())
 }
 
 #[test]

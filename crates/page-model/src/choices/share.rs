@@ -7,7 +7,7 @@ mod export;
 use std::rc::Rc;
 
 use figure::drawing::Drawing;
-use scenario::{OpenedRun, SavedRun, SavedScreen, Scenario, Text};
+use scenario::{LinkError, OpenedRun, RenamedRun, SavedRun, SavedScreen, Scenario, Text};
 use view::Lang;
 use view::sequence::Sequence;
 
@@ -25,7 +25,9 @@ pub enum ShareMsg {
     Show,
     Closed,
     SetDestination(LinkDestination),
-    /// Copy the link. One to the shown moment is also put into the address bar.
+    /// The switch "Keep my names".
+    KeepNames(bool),
+    /// Copy the link. One to the shown moment is also put into the address bar, with all names.
     CopyLink,
     CopyAddress,
     /// Reports whether copying to the clipboard has worked.
@@ -78,6 +80,14 @@ impl Address {
     }
 }
 
+/// The scene at the moment that is shared.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SharePictures {
+    pub preview: Rc<Drawing>,
+    /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
+    pub posters: [String; 2],
+}
+
 /// The state of the dialog, and the notices about the address and the run that it has opened.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ShareDialog {
@@ -88,19 +98,20 @@ pub struct ShareDialog {
     pub(crate) embedded_run: Option<SavedRun>,
     /// The view and the waiting commands of that run.
     pub(crate) embedded_screen: SavedScreen,
-    /// The link to the run, as it was when the dialog was opened.
+    /// The link to the run, as it was when the dialog was opened. Like the title, the ID and the
+    /// pictures, it has the user's names only if the user has chosen that.
     pub link: String,
+    pub title: Text,
+    pub scenario_id: String,
     pub destination: LinkDestination,
-    /// The scene at the moment that is shared.
-    pub preview: Rc<Drawing>,
+    /// `None` while the renamed run is replayed for them.
+    pub pictures: Option<SharePictures>,
     /// How the clock ran before the dialog paused it; `None` if it stood still.
     pub(crate) interrupted_mode: Option<PlayMode>,
     /// Why the run has no link.
     pub link_error: Option<Text>,
     /// The short, readable address, if a query can express the run.
     pub short_address: Option<String>,
-    /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
-    pub posters: [String; 2],
     /// The index of the cluster to export.
     pub export_cluster: usize,
     /// The content of the field for a pasted link or file.
@@ -135,6 +146,8 @@ pub enum ShareRequest {
     Effects(Vec<Effect>),
     /// Pause, draw the posters, and show the dialog.
     ShowDialog,
+    /// Store the run's choice of names, and draw the pictures again.
+    ChangeNames,
     /// Let the clock run as it did before the dialog was shown.
     Resume(PlayMode),
     /// Download the shown scene as a PNG slide with this file name.
@@ -161,6 +174,12 @@ impl ShareDialog {
                 self.destination = destination;
                 self.copied = None;
             }
+            ShareMsg::KeepNames(keeps_names) => {
+                context.runs.current.keeps_names = keeps_names;
+                self.make_link(context);
+                self.copied = None;
+                return ShareRequest::ChangeNames;
+            }
             ShareMsg::CopyLink if self.destination == LinkDestination::Start => {
                 effects.push(Effect::CopyToClipboard(self.page.clone()));
             }
@@ -176,7 +195,7 @@ impl ShareDialog {
                 // A reload continues the stored run and not the link in the address bar. So the run
                 // is stored first, to be at least as far as the link.
                 effects.push(Effect::PersistRuns(context.runs.journal(&[])));
-                effects.push(Effect::SetAddress(self.link.clone()));
+                effects.extend(self.link_for_address_bar(context).map(Effect::SetAddress));
                 effects.push(Effect::CopyToClipboard(self.link.clone()));
             }
             ShareMsg::CopyAddress => {
@@ -240,7 +259,8 @@ impl ShareDialog {
         }
     }
 
-    /// Sets the link to the current run at the shown moment, or the reason why it has none.
+    /// Sets the link to the current run at the shown moment, or the reason why it has none. Unless
+    /// the user keeps the names, that run is renamed.
     fn make_link(&mut self, context: &mut ShareContext<'_>) {
         let cursor = context.runs.playback.cursor;
         let session = &mut context.runs.current;
@@ -249,10 +269,31 @@ impl ShareDialog {
             session.capture();
         }
         let saved = session.to_saved_run(cursor);
-        (self.link, self.link_error) = match context.screen.to_link(&saved, session.run()) {
+        if session.is_shared_renamed() {
+            let renamed = RenamedRun::new(saved, context.screen.clone());
+            self.set_link(renamed.to_link(session.run()), &renamed.saved.scenario);
+        } else {
+            self.set_link(context.screen.to_link(&saved, session.run()), &saved.scenario);
+        }
+    }
+
+    fn set_link(&mut self, link: Result<String, LinkError>, scenario: &Scenario) {
+        (self.link, self.link_error) = match link {
             Ok(link) => (format!("{}#{link}", self.page), None),
             Err(error) => (String::new(), Some(error.text())),
         };
+        self.title = scenario.title.clone();
+        self.scenario_id.clone_from(&scenario.id);
+    }
+
+    /// The link with the user's names, so that a bookmark of the page opens the user's own run.
+    /// `None` if those make it too long.
+    fn link_for_address_bar(&self, context: &ShareContext<'_>) -> Option<String> {
+        if !context.runs.current.is_shared_renamed() {
+            return Some(self.link.clone());
+        }
+        let link = context.screen.to_link(&context.runs.saved_run(), context.runs.run()).ok()?;
+        Some(format!("{}#{link}", self.page))
     }
 
     /// Shows why a text or a file was not opened.

@@ -34,6 +34,8 @@ const RUN_PREFIX: &str = "== run ";
 const BOOKMARK_PREFIX: &str = "== bookmark ";
 const VIEWED_LINE: &str = "== viewed\n";
 const UNTOUCHED_LINE: &str = "== untouched\n";
+/// It is a comment at the top of the run file, so that earlier versions read the journal too.
+const KEEPS_NAMES_LINE: &str = "# shared with its names\n";
 
 /// The unparsed text of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,6 +51,9 @@ impl JournalSection {
         let mut body = kind_line(run.kind).to_owned();
         for Bookmark { at: Millis(ms), name } in run.bookmarks.iter() {
             body.push_str(&format!("{BOOKMARK_PREFIX}{ms} {name}\n"));
+        }
+        if run.keeps_names {
+            body.push_str(KEEPS_NAMES_LINE);
         }
         body.extend(run.file.lines().flat_map(|line| [line, "\n"]));
         JournalSection { number: run.number, body }
@@ -146,6 +151,9 @@ fn parse_section(section: &JournalSection) -> Result<StoredRun, Text> {
         bookmarks.push(Bookmark { at, name: name.to_owned() });
     }
 
+    let keeps_names = file.starts_with(KEEPS_NAMES_LINE);
+    let file = file.strip_prefix(KEEPS_NAMES_LINE).unwrap_or(file);
+
     // A run file has a scenario, and then its inputs below a `run` line. If it was cut off before
     // that line, it would parse as a plain scenario, and its inputs would be lost unnoticed.
     if !file.contains("\nrun\n") {
@@ -161,6 +169,7 @@ fn parse_section(section: &JournalSection) -> Result<StoredRun, Text> {
         scenario: Rc::new(scenario),
         record,
         bookmarks: Bookmarks(bookmarks),
+        keeps_names,
         notices,
         last_frame: None,
         file: file.into(),

@@ -64,6 +64,8 @@ pub struct Session {
     /// How often the editor has given its scenario other words.
     pub(crate) rewording_count: u32,
     pub bookmarks: Bookmarks,
+    /// Whether the user has chosen "Keep my names" for sharing it.
+    pub keeps_names: bool,
     /// Whether it was opened from a link, and has had no input since.
     pub(crate) is_viewed: bool,
     /// Notices of migration, until the run is shown.
@@ -140,6 +142,7 @@ impl Session {
             serial: 0,
             rewording_count: 0,
             bookmarks: Bookmarks::default(),
+            keeps_names: false,
             is_viewed: false,
             notices: Vec::new(),
             recorded_outcome: None,
@@ -204,7 +207,13 @@ impl Session {
         record.inputs.truncate(inputs);
         record.until = until;
         let bookmarks = self.bookmarks.until(until);
-        Session { bookmarks, ..Session::open(self.scenario.clone(), record, on_ready) }
+        let keeps_names = self.keeps_names;
+        Session { bookmarks, keeps_names, ..Session::open(self.scenario.clone(), record, on_ready) }
+    }
+
+    /// Whether Share replaces the names of its hosts, labels, tables and cluster.
+    pub(crate) fn is_shared_renamed(&self) -> bool {
+        !self.keeps_names && self.scenario.has_replaceable_names()
     }
 
     /// How much of the replay is done, in percent; `None` once the run is ready.

@@ -205,7 +205,8 @@ fn only_the_tour_can_be_shared_from_its_start() {
     model.choices.share.page = "https://example.org/zh/".into();
     send(&mut model, Msg::Share(ShareMsg::Show));
     assert!(model.state().can_share_start());
-    let preview: Vec<_> = model.choices.share.preview.texts().collect();
+    let pictures = model.choices.share.pictures.clone().expect("they are drawn at once");
+    let preview: Vec<_> = pictures.preview.texts().collect();
     assert!(preview.contains(&"0%") && preview.contains(&"100%"), "{preview:?}");
 
     send(&mut model, Msg::Share(ShareMsg::SetDestination(LinkDestination::Start)));

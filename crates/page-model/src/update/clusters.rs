@@ -96,6 +96,7 @@ impl Model {
         let shown = &self.runs.current;
         let mut session = Session::open(shown.scenario.clone(), record, AfterReplay::default());
         session.bookmarks = shown.bookmarks.clone();
+        session.keeps_names = shown.keeps_names;
         session
     }
 }

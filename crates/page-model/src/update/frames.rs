@@ -23,10 +23,12 @@ const SAVE_INTERVAL_MS: f64 = 3_000.0;
 const IDLE_DELAY_MS: f64 = 85.0;
 
 impl Model {
-    /// Whether the current run is being replayed, an earlier moment of it, or the editor's story.
+    /// Whether the current run is being replayed, an earlier moment of it, its renamed copy, or the
+    /// editor's story.
     pub fn is_replaying(&self) -> bool {
         self.runs.current.is_replaying()
             || self.is_replaying_past()
+            || self.is_renamed_page_loading()
             || self.editor_runs.is_playing()
     }
 
@@ -174,6 +176,9 @@ impl Model {
     /// Does a slice of the frame's work: a replay if one is under way, or else the simulation and
     /// then the search for advice. Returns whether there is more to do.
     pub fn work_slice(&mut self) -> bool {
+        if self.is_renamed_page_loading() {
+            return self.work_on_renamed_page();
+        }
         if self.editor_runs.is_playing() {
             return self.work_on_editor();
         }

@@ -11,7 +11,7 @@ use crate::Model;
 use crate::choices::notice::Notice;
 use crate::choices::screen::LayoutMode;
 use crate::choices::share::{
-    Address, AddressMsg, SHARE_DIALOG_ID, ShareContext, ShareMsg, ShareRequest,
+    Address, AddressMsg, SHARE_DIALOG_ID, ShareContext, ShareMsg, SharePictures, ShareRequest,
 };
 use crate::messages::{BranchMsg, Effect, Msg, Update};
 use crate::runs::RunKind;
@@ -32,8 +32,23 @@ const PREVIEW_SIZE: Size = Size::new(680, 330);
 const NARROW_PREVIEW_SIZE: Size = Size::new(360, 420);
 
 impl Model {
-    /// Passes a message to the share dialog, and carries out its request.
     pub(super) fn handle_share(&mut self, msg: ShareMsg) -> Update {
+        let update = if let ShareMsg::Export(format) = msg
+            && self.runs.current.is_shared_renamed()
+        {
+            self.export_renamed(format)
+        } else {
+            self.update_share_dialog(msg)
+        };
+        // The run may go on once the dialog is closed, so its renamed copy would be outdated.
+        if !self.choices.share.is_open {
+            self.renamed_page = None;
+        }
+        update
+    }
+
+    /// Passes a message to the share dialog, and carries out its request.
+    fn update_share_dialog(&mut self, msg: ShareMsg) -> Update {
         let mut context = ShareContext {
             screen: self.saved_screen(),
             sequence: self.shown.sequence().sequence.as_deref(),
@@ -48,15 +63,12 @@ impl Model {
                     self.choices.share.interrupted_mode = Some(self.runs.playback.clock.mode);
                 }
                 self.runs.playback.clock.mode = PlayMode::Paused;
-                // The dialog offers static pictures of the scene, without a heading or a caption.
-                let sizes = POSTER_SIZES.map(|(width, height)| Size::new(width, height));
-                self.choices.share.posters = sizes
-                    .map(|size| svg_file("", "", &self.shown.still_drawing(self.state(), size)));
-                let is_narrow =
-                    self.choices.screen.scene_size().is_some_and(|size| size.width < 480);
-                let size = if is_narrow { NARROW_PREVIEW_SIZE } else { PREVIEW_SIZE };
-                self.choices.share.preview = Rc::new(self.shown.still_drawing(self.state(), size));
+                self.start_share_pictures();
                 vec![Effect::ShowDialog(SHARE_DIALOG_ID)]
+            }
+            ShareRequest::ChangeNames => {
+                self.start_share_pictures();
+                vec![self.persist_runs()]
             }
             ShareRequest::Resume(mode) => {
                 self.runs.playback.clock.mode = mode;
@@ -86,6 +98,27 @@ impl Model {
             }
         };
         Update { redraw: true, effects }
+    }
+
+    /// Draws the dialog's pictures, or begins to replay the renamed run for them.
+    fn start_share_pictures(&mut self) {
+        if self.runs.current.is_shared_renamed() {
+            self.open_renamed_page();
+        } else {
+            self.renamed_page = None;
+            self.choices.share.pictures = Some(self.share_pictures());
+        }
+    }
+
+    /// Static pictures of this page's scene, without a heading or a caption.
+    pub(super) fn share_pictures(&self) -> SharePictures {
+        let draw = |size| self.shown.still_drawing(self.state(), size);
+        let is_narrow = self.choices.screen.scene_size().is_some_and(|size| size.width < 480);
+        SharePictures {
+            preview: Rc::new(draw(if is_narrow { NARROW_PREVIEW_SIZE } else { PREVIEW_SIZE })),
+            posters: POSTER_SIZES
+                .map(|(width, height)| svg_file("", "", &draw(Size::new(width, height)))),
+        }
     }
 
     /// Handles the page's address, at the start or when its fragment changes.

@@ -6,6 +6,7 @@ use text::{Lang, text};
 use view::export::share::{LINK_LIMIT, describe_link_length};
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
+use crate::components::keep_names::keep_names_switch;
 use crate::components::send_on_event;
 use crate::effects::share as files;
 use page_model::Model;
@@ -49,12 +50,14 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
                     { "✕" }
                 </button>
             </div>
-            <div class="share-preview"><SceneView drawing={share.preview.clone()} /></div>
-            if model.state().can_share_start() { { destination_choice(model, send) } }
-            { main_buttons(model, send) }
-            if model.runs.run().scenario().setup.names_hosts {
-                <p class="share-hint" data-testid="has-names">{ lang.text("share-has-names") }</p>
+            if let Some(pictures) = &share.pictures {
+                <div class="share-preview"><SceneView drawing={pictures.preview.clone()} /></div>
+            } else {
+                <div class="share-preview awaited">{ lang.text("share-renaming") }</div>
             }
+            if model.state().can_share_start() { { destination_choice(model, send) } }
+            { names_choice(model, send) }
+            { main_buttons(model, send) }
             { link_status(model, share) }
             <details class="share-more" open={model.choices.mode == LayoutMode::Lab}>
                 <summary data-testid="share-more">{ lang.text("share-more") }</summary>
@@ -88,6 +91,20 @@ fn destination_choice(model: &Model, send: &Callback<Msg>) -> Html {
             { option(LinkDestination::Moment, "share-moment", "share-moment-hint") }
             { option(LinkDestination::Start, "share-start", "share-start-hint") }
         </div>
+    }
+}
+
+/// The switch "Keep my names". A dealt drill cannot be renamed, so it only says that it keeps them.
+fn names_choice(model: &Model, send: &Callback<Msg>) -> Html {
+    let lang = model.choices.lang;
+    let session = &model.runs.current;
+    let toggle = Msg::Share(ShareMsg::KeepNames(!session.keeps_names));
+    html! {
+        if session.scenario.has_replaceable_names() {
+            { keep_names_switch(session.keeps_names, toggle, lang, send) }
+        } else if session.scenario.deal.is_some() {
+            <div class="keep-names"><p>{ lang.text("share-names-in-drill") }</p></div>
+        }
     }
 }
 
@@ -177,16 +194,18 @@ fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Htm
 /// The button for the site's embed dialog, which reads the run and its static preview pictures
 /// (`posters`) from the button's attributes. Empty if the run has no link.
 fn embed_button(model: &Model) -> Html {
+    let share = &model.choices.share;
     // The link's fragment holds the run.
-    let Some((_, run)) = model.choices.share.link.split_once('#') else { return Html::default() };
-    let scenario = model.runs.run().scenario();
-    let [wide, narrow] = model.choices.share.posters.clone();
+    let Some((_, run)) = share.link.split_once('#') else { return Html::default() };
+    let posters = share.pictures.as_ref().map(|pictures| pictures.posters.clone());
+    let [wide, narrow] = posters.unwrap_or_default();
     html! {
         <button type="button" class="share-embed" aria-haspopup="dialog"
-            data-embed={scenario.id.clone()} data-run={run.to_owned()}
+            disabled={share.pictures.is_none()}
+            data-embed={share.scenario_id.clone()} data-run={run.to_owned()}
             data-wide={wide} data-narrow={narrow}
-            data-en={scenario.title.get(Lang::En).to_owned()}
-            data-zh={scenario.title.get(Lang::Zh).to_owned()}>
+            data-en={share.title.get(Lang::En).to_owned()}
+            data-zh={share.title.get(Lang::Zh).to_owned()}>
             { model.choices.lang.text("embedding-open") }
         </button>
     }
