@@ -56,6 +56,7 @@ const PARTS: [(&str, Measurement); 22] = [
     ("deal", drills_on_topologies),
     ("map", maps_of_topologies),
     ("repair", repairs_of_lost_zones),
+    ("share", sharing_of_topologies),
 ];
 
 fn main() -> Result<()> {
@@ -253,6 +254,27 @@ fn drills_on_topologies(browser: &Browser) -> Result<()> {
         }
         println!("deal-page-{stores}\t{:.2} s", slowest_ms / 1_000.0);
         println!("deal-frame-{stores}\t{longest_frame_ms:.0} ms");
+    }
+    Ok(())
+}
+
+/// The time from a click on Share until the dialog has its renamed link, and until it has the
+/// renamed picture.
+fn sharing_of_topologies(browser: &Browser) -> Result<()> {
+    let share = "const until = async selector => {
+            while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
+            await painted();
+            return performance.now() - start;
+        };
+        const start = performance.now();
+        document.querySelector('[data-testid=open-share]').click();
+        return (async () =>
+            [await until('[data-testid=copy-link]'), await until('.share-preview svg')])();";
+    for stores in [30, 300] {
+        play_topology(browser, stores)?;
+        let [link_ms, picture_ms] = measure(browser, share)?;
+        println!("share-link-{stores}\t{link_ms:.0} ms");
+        println!("share-picture-{stores}\t{:.2} s", picture_ms / 1_000.0);
     }
     Ok(())
 }
