@@ -1,11 +1,11 @@
 //! Chooses the new names. Different names of one kind get different ones, and numbers follow the
 //! order of the old names, so that whatever is sorted by name keeps its order.
 
+use sim::Setup;
 use sim::location::{HostNames, host_and_port, is_host_label};
 use sim::setup::PdPlace;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::StoreMeta;
-use sim::Setup;
 
 use super::found::{FoundNames, is_ip_address};
 use super::kind::NameKind;

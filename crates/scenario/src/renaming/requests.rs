@@ -100,7 +100,8 @@ impl NameWalk<'_> {
             TableCommand::Create { table, .. }
             | TableCommand::Drop { table, .. }
             | TableCommand::Split { table, .. } => self.visitor.name(NameKind::Table, table),
-            TableCommand::CreatePolicy { policy, .. } | TableCommand::AlterPolicy { policy, .. } => {
+            TableCommand::CreatePolicy { policy, .. }
+            | TableCommand::AlterPolicy { policy, .. } => {
                 self.policy(policy);
             }
             TableCommand::DropPolicy { name, .. } => self.visitor.name(NameKind::Policy, name),

@@ -160,5 +160,8 @@ fn a_renamed_run_has_no_name_and_ends_alike() {
         outcomes.map(|outcome| matches!(outcome, Some(crate::ConsoleOutcome::Refused(_)))).collect()
     };
     assert_eq!(refusals(&replayed), refusals(&run), "{file}");
-    assert_eq!(replayed.clusters()[0].cluster.fingerprint(), run.clusters()[0].cluster.fingerprint());
+    assert_eq!(
+        replayed.clusters()[0].cluster.fingerprint(),
+        run.clusters()[0].cluster.fingerprint()
+    );
 }
