@@ -3,10 +3,13 @@
 use scenario::{OpenedRun, SavedRun, Scenario};
 use sim::prng::Prng;
 
+use super::course_tab::CourseTab;
 use super::tab::{MemoryArea, Tab};
 use super::*;
+use crate::choices::classroom::editor::{EditorMsg, OutputMsg, StorySource};
 use crate::choices::share::ExportFormat;
 use crate::choices::viewing::ViewMsg;
+use crate::messages::HtmlContent;
 
 /// A story on a cluster with seeded names, as "Check your cluster" and the editor would write it.
 struct SeededCluster {
@@ -84,6 +87,14 @@ impl SeededCluster {
         tab.paste(&saved.to_file());
         tab
     }
+
+    /// The editor with the story, and with its Share menu open.
+    fn in_editor(&self) -> CourseTab {
+        let mut tab = CourseTab::new(&MemoryArea::default(), "?page=write");
+        tab.send(EditorMsg::Open(StorySource::File(Ok(self.file.clone()))));
+        tab.send(OutputMsg::OpenMenu);
+        tab
+    }
 }
 
 /// An output of Share: its name, and all its text after unpacking.
@@ -104,6 +115,7 @@ fn given_out(model: &mut Model, msg: impl Into<Msg>) -> String {
                 name + &text
             }
             Effect::DownloadPngArchive { name, pictures } => format!("{name}{pictures:?}"),
+            Effect::PackHtmlFile { run, title, .. } => title + &unpack(&run),
             _ => continue,
         };
     }
@@ -129,6 +141,23 @@ fn dialog_outputs(model: &mut Model) -> Vec<Output> {
         ("the PNG", given_out(model, export(ExportFormat::Png))),
         ("the SVG", given_out(model, export(ExportFormat::Svg))),
         ("the diagram", given_out(model, export(ExportFormat::Mermaid))),
+    ]
+}
+
+/// All that the editor's open menu gives out, except for the story's file.
+fn editor_outputs(tab: &mut CourseTab) -> Vec<Output> {
+    let shared = tab.editor().shared().expect("the story has no error");
+    let [wide, narrow] = tab.editor().posters.clone();
+    let model = &mut tab.model;
+    vec![
+        ("the link", unpack(shared.link.as_ref().expect("it is short"))),
+        ("the English title", shared.scenario.title.en.clone()),
+        ("the Chinese title", shared.scenario.title.zh.clone()),
+        ("the wide poster", wide),
+        ("the narrow poster", narrow),
+        ("the pictures", given_out(model, OutputMsg::SavePictures)),
+        ("the HTML file", given_out(model, OutputMsg::SaveHtml(HtmlContent::Story))),
+        ("the HTML file's name", given_out(model, OutputMsg::Packed(Some(String::new())))),
     ]
 }
 
@@ -180,6 +209,45 @@ mod random {
             }
         }
     }
+
+    #[test]
+    fn no_output_of_the_editor_has_a_name_and_the_story_ends_alike() {
+        let ending = |tab: &CourseTab| {
+            let link = tab.editor().shared().expect("it has no error").link.expect("it is short");
+            let story = SavedRun::from_link(&link).expect("it opens").scenario;
+            let mut run = Run::with_story_queued(story);
+            run.finish_script();
+            fingerprint(&run)
+        };
+        for seed in seeds::sample(3, 20) {
+            let mut tab = SeededCluster::new(seed).in_editor();
+            assert_no_names(&editor_outputs(&mut tab));
+            let renamed_ending = ending(&tab);
+
+            tab.send(OutputMsg::KeepNames(true));
+            assert_names(&editor_outputs(&mut tab));
+            assert_eq!(renamed_ending, ending(&tab), "seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn the_editors_file_and_a_lesson_keep_the_names() {
+    let mut tab = SeededCluster::new(0).in_editor();
+    let file = given_out(&mut tab.model, OutputMsg::SaveFile);
+    let lesson = given_out(&mut tab.model, OutputMsg::SaveHtml(HtmlContent::Lesson));
+    assert_names(&[("the file", file), ("the lesson", lesson)]);
+}
+
+#[test]
+fn the_switch_is_remembered_for_its_story_alone() {
+    let mut tab = SeededCluster::new(0).in_editor();
+    tab.send(OutputMsg::KeepNames(true));
+    let mut tab = tab.reloaded();
+    assert!(tab.editor().keeps_names);
+
+    tab.send(EditorMsg::Open(StorySource::File(Ok(SeededCluster::new(1).file))));
+    assert!(!tab.editor().keeps_names);
 }
 
 #[test]

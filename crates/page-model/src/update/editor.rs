@@ -69,13 +69,16 @@ impl Model {
     }
 
     pub(super) fn handle_editor(&mut self, msg: EditorMsg) -> Update {
-        if msg == EditorMsg::Output(OutputMsg::OpenMenu)
+        let needs_posters =
+            matches!(msg, EditorMsg::Output(OutputMsg::OpenMenu | OutputMsg::KeepNames(_)));
+        let update = self.choices.classroom.handle_editor(msg, self.choices.lang);
+        if needs_posters
             && let Some(editor) = self.choices.classroom.editor_mut()
-            && let Ok(parsed) = &editor.parsed
+            && let Some(shared) = editor.shared()
         {
-            editor.posters = opening_posters(&parsed.scenario, self.choices.lang);
+            editor.posters = opening_posters(&shared.scenario, self.choices.lang);
         }
-        self.choices.classroom.handle_editor(msg, self.choices.lang)
+        update
     }
 
     /// Makes a new step of the `inputs` of an action. A step goes to all releases.

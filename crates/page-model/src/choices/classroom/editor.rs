@@ -6,6 +6,7 @@
 
 mod opening;
 mod outputs;
+mod shared;
 
 use std::rc::Rc;
 
@@ -21,6 +22,7 @@ use crate::messages::{Effect, Update};
 pub(crate) use opening::EXAMPLE;
 pub use opening::StorySource;
 pub use outputs::OutputMsg;
+pub use shared::SharedStory;
 
 /// The ID of the selected step's part of the form.
 pub const SELECTED_STEP_ID: &str = "selected-step";
@@ -85,6 +87,8 @@ pub struct ParsedStory {
     pub scenario: Rc<Scenario>,
     /// Its link from `v2.` on, or why it has none.
     pub link: Result<String, Text>,
+    /// `None` if it has no names to replace.
+    renamed: Option<SharedStory>,
 }
 
 /// The keystrokes since the author has entered a field. Together they are one edit.
@@ -118,7 +122,10 @@ pub struct StoryEditor {
     /// Why a run, a file or the HTML file failed.
     pub error: Option<Text>,
     pub check_state: CheckState,
-    pub is_packing: bool,
+    /// The name of the HTML file that is being packed.
+    pub packed_file_name: Option<String>,
+    /// Whether the author has chosen "Keep my names" for sharing this story.
+    pub keeps_names: bool,
     /// The address that was copied last. The page shows it, in case the browser has refused that.
     pub copied_address: String,
     /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
@@ -135,7 +142,9 @@ pub struct StoryEditor {
 
 fn parse_story(text: &str) -> Result<ParsedStory, ParseError> {
     let lesson = Lesson::parse(text)?;
-    Ok(ParsedStory { scenario: Rc::new(lesson.scenario(0)?), link: lesson.to_link(), lesson })
+    let scenario = Rc::new(lesson.scenario(0)?);
+    let renamed = SharedStory::renamed(&scenario);
+    Ok(ParsedStory { scenario, link: lesson.to_link(), renamed, lesson })
 }
 
 impl StoryEditor {
@@ -156,7 +165,8 @@ impl StoryEditor {
             notice: None,
             error: None,
             check_state: CheckState::NotRun,
-            is_packing: false,
+            packed_file_name: None,
+            keeps_names: false,
             copied_address: String::new(),
             posters: Default::default(),
             is_new: true,

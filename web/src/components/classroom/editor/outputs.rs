@@ -4,11 +4,12 @@ use figure::page_parts::header::SiteSection;
 use text::Lang;
 use yew::{Callback, Event, Html, html};
 
+use crate::components::keep_names::keep_names_switch;
 use crate::components::links::link_field;
 use crate::components::{send_from_dropdown, send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use page_model::Model;
-use page_model::choices::classroom::editor::{OutputMsg, StoryEditor};
+use page_model::choices::classroom::editor::{OutputMsg, SharedStory, StoryEditor};
 use page_model::messages::{HtmlContent, Msg};
 
 /// The ways to share the story. One with a mistake can only be saved as a file.
@@ -23,7 +24,7 @@ pub(super) fn story_outputs(model: &Model, editor: &StoryEditor, send: &Callback
         <>
             if let Some(Err(error)) = link { <p class="problem">{ error.get(lang) }</p> }
             <div class="story-outputs">
-                { share_menu(model, editor, address.as_deref(), send) }
+                { share_menu(model, editor, send) }
                 if let Some(address) = &address {
                     <a class="play-story" href={address.clone()} target="_blank" rel="noopener"
                         data-testid="play-story">{ lang.text("editor-play") }</a>
@@ -44,30 +45,31 @@ fn story_address(model: &Model, link: &str) -> String {
     format!("{root}{}#{link}", SiteSection::Playground.path(model.choices.lang))
 }
 
-fn share_menu(
-    model: &Model,
-    editor: &StoryEditor,
-    address: Option<&str>,
-    send: &Callback<Msg>,
-) -> Html {
+fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
+    let shared = editor.shared();
+    let link = shared.as_ref().and_then(|shared| shared.link.as_ref().ok());
+    let toggle_names = Msg::from(OutputMsg::KeepNames(!editor.keeps_names));
     let ontoggle = send_if_some(send, |event: Event| {
         effects::is_details_open(&event).then(|| OutputMsg::OpenMenu.into())
     });
-    let copy = |address: &str| Msg::from(OutputMsg::Copy(address.to_owned()));
+    let copy = |link: &str| Msg::from(OutputMsg::Copy(story_address(model, link)));
     let save_html = OutputMsg::SaveHtml(HtmlContent::Story);
     html! {
         <details class="dropdown share-story" {ontoggle}>
             <summary data-testid="share-story">{ lang.text("share") }</summary>
             <div>
-                if let Some(address) = address {
+                if editor.has_replaceable_names() {
+                    { keep_names_switch(editor.keeps_names, toggle_names, lang, send) }
+                }
+                if let (Some(shared), Some(link)) = (&shared, link) {
                     <button type="button" data-testid="copy-story-link"
-                        onclick={send_from_dropdown(send, copy(address))}>
+                        onclick={send_from_dropdown(send, copy(link))}>
                         { lang.text("share-copy-link") }
                     </button>
-                    { embed_button(editor, lang) }
+                    { embed_button(shared, &editor.posters, lang) }
                     <button type="button" data-testid="save-story-html"
-                        aria-disabled={editor.is_packing.then_some("true")}
+                        aria-disabled={editor.packed_file_name.is_some().then_some("true")}
                         onclick={send_from_dropdown(send, save_html.into())}>
                         { lang.text("editor-save-html") }
                     </button>
@@ -92,15 +94,14 @@ fn share_menu(
 
 /// The button for the site's embed dialog, which reads the story's link and its static pictures
 /// from the button's attributes.
-fn embed_button(editor: &StoryEditor, lang: Lang) -> Html {
-    let Ok(parsed) = &editor.parsed else { return Html::default() };
-    let [wide, narrow] = editor.posters.clone();
+fn embed_button(story: &SharedStory, posters: &[String; 2], lang: Lang) -> Html {
+    let [wide, narrow] = posters.clone();
     html! {
         <button type="button" aria-haspopup="dialog" data-testid="embed-story" data-embed=""
-            data-steps="" data-run={parsed.link.clone().ok()} data-wide={wide} data-narrow={narrow}
-            data-file-name={editor.file_name(".html")}
-            data-en={parsed.scenario.title.get(Lang::En).to_owned()}
-            data-zh={parsed.scenario.title.get(Lang::Zh).to_owned()}>
+            data-steps="" data-run={story.link.clone().ok()} data-wide={wide} data-narrow={narrow}
+            data-file-name={story.file_name(".html")}
+            data-en={story.scenario.title.get(Lang::En).to_owned()}
+            data-zh={story.scenario.title.get(Lang::Zh).to_owned()}>
             { lang.text("embedding-open") }
         </button>
     }

@@ -132,7 +132,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                         { lang.text("editor-link") }
                     </button>
                     <button type="button" class="screen-link" data-testid="save-html"
-                        aria-disabled={editor.is_packing.then_some("true")}
+                        aria-disabled={editor.packed_file_name.is_some().then_some("true")}
                         onclick={send_on_event(send, save_html.into())}>
                         { lang.text("editor-save-html") }
                     </button>

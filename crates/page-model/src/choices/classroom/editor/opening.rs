@@ -18,6 +18,9 @@ pub(crate) const EXAMPLE: &str = include_str!("../example.scn");
 /// The last line of the stored state, if the author was editing the text.
 const TEXT_VIEW_LINE: &str = "shown as text\n";
 
+/// A line of the stored state, if the author has chosen "Keep my names".
+const KEEPS_NAMES_LINE: &str = "keeps names\n";
+
 /// Where a story that the editor opens comes from.
 #[derive(Clone, Debug, PartialEq)]
 pub enum StorySource {
@@ -69,6 +72,7 @@ impl StoryEditor {
         draft.restore(&item.form);
         let mut editor = StoryEditor::new(draft);
         editor.wants_text |= item.form.is_empty() || item.form.ends_with(TEXT_VIEW_LINE);
+        editor.keeps_names = item.form.split_inclusive('\n').any(|line| line == KEEPS_NAMES_LINE);
 
         // Storing the draft replaces an old form. If that differs from the text, both are kept.
         if let Some(form_text) = lesson_from_old_form(&item.form)
@@ -86,7 +90,14 @@ impl StoryEditor {
 
     /// The editor's state, which is stored beside the story's text.
     pub(super) fn stored_state(&self) -> String {
-        self.draft.to_stored() + if self.wants_text { TEXT_VIEW_LINE } else { "" }
+        let mut state = self.draft.to_stored();
+        if self.keeps_names {
+            state += KEEPS_NAMES_LINE;
+        }
+        if self.wants_text {
+            state += TEXT_VIEW_LINE;
+        }
+        state
     }
 
     /// Opens a file or a link. Of a course, each own lesson is imported, and the first is opened.

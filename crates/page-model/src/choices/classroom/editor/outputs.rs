@@ -19,6 +19,8 @@ const CHECKED_VARIANTS: [u32; 3] = [0, 1, 2];
 pub enum OutputMsg {
     /// The menu with the ways to share opens.
     OpenMenu,
+    /// The switch "Keep my names".
+    KeepNames(bool),
     /// Show that the check is running, and send `Check` shortly after.
     BeginCheck,
     Check,
@@ -50,7 +52,7 @@ impl StoryEditor {
         problems
     }
 
-    /// The name of a download, which ends with `ending`.
+    /// The name of a download that has the author's names, which ends with `ending`.
     pub fn file_name(&self, ending: &str) -> String {
         let id = self.parsed.as_ref().map_or("story", |parsed| parsed.lesson.id());
         file_name(id, ending)
@@ -60,6 +62,11 @@ impl StoryEditor {
         match msg {
             // The update layer draws the posters, because it has to play the story's setup.
             OutputMsg::OpenMenu => None,
+            OutputMsg::KeepNames(keeps_names) => {
+                self.keeps_names = keeps_names;
+                self.needs_storing = true;
+                None
+            }
             OutputMsg::BeginCheck => {
                 self.check_state = CheckState::Running;
                 Some(Effect::SendAfter(CHECK_AFTER_MS, OutputMsg::Check.into()))
@@ -93,37 +100,41 @@ impl StoryEditor {
 
     /// Returns the effect that downloads the slides that `regionscope render` draws of the story.
     fn download_slides(&self) -> Option<Effect> {
-        let story = Story::from_scenario(&self.parsed.as_ref().ok()?.scenario);
+        let shared = self.shared()?;
+        let story = Story::from_scenario(&shared.scenario);
         let mut pictures = Vec::new();
         for (step, number) in story.steps.iter().zip(story.step_numbers()) {
             for (svg, part) in slides(&story, step, self.draft.lang()).into_iter().zip(1..) {
-                pictures.push((self.file_name(&file_ending(number, part)), svg));
+                pictures.push((shared.file_name(&file_ending(number, part)), svg));
             }
         }
-        Some(Effect::DownloadPngArchive { name: self.file_name(".zip"), pictures })
+        Some(Effect::DownloadPngArchive { name: shared.file_name(".zip"), pictures })
     }
 
     /// Returns the effect that packs the draft and the app into a single HTML file. `None` if the
     /// draft has no link, or is being packed already.
     fn start_packing(&mut self, content: HtmlContent, lang: Lang) -> Option<Effect> {
-        if self.is_packing {
+        if self.packed_file_name.is_some() {
             return None;
         }
-        let parsed = self.parsed.as_ref().ok()?;
-        let link = parsed.link.clone().ok()?;
-        let title = parsed.scenario.title.get(lang).into();
-        self.is_packing = true;
+        let story = match content {
+            HtmlContent::Story => self.shared()?,
+            HtmlContent::Lesson => self.with_own_names()?,
+        };
+        let link = story.link.clone().ok()?;
+        let title = story.scenario.title.get(lang).into();
+        self.packed_file_name = Some(story.file_name(".html"));
         Some(Effect::PackHtmlFile { run: link, title, content })
     }
 
     /// Returns the effect that downloads the packed `html`. Without it, shows that packing failed.
     fn finish_packing(&mut self, html: Option<String>) -> Option<Effect> {
-        self.is_packing = false;
+        let name = self.packed_file_name.take()?;
         let Some(html) = html else {
             self.error = Some(text_for_key("download-failed"));
             return None;
         };
         self.error = None;
-        Some(Effect::Download { name: self.file_name(".html"), kind: "text/html", text: html })
+        Some(Effect::Download { name, kind: "text/html", text: html })
     }
 }
