@@ -112,16 +112,16 @@ step-check-path-to-pd = 在该 store 所在的机器或 Pod 中，检查日志�
 step-find-stale-process = 请找出产生错误的进程：它的缓存中可能还留有该 store。如果该 store 几分钟前才被移除，这类错误是正常的，应当很快消失。如果它是在保存 PD 的文件之后才加入的，请重新保存这些文件
 step-find-stale-replica = 在记录这些查询的 store 上，用 `tikv-ctl raft region` 查找把已移除的 store（{ $stores }）列为成员的副本。如果 `pd-ctl region` 显示该 Region 已不在这个 store 上，请停止这个 store，用 `tikv-ctl --data-dir DIR tombstone -p PD_ADDRESS -r REGION` 移除该副本，再启动它。如果所有 store 上都没有这样的副本，说明原因在上次重启之后已经消失
 step-find-force-leader = 在以下 store 的日志中搜索 `enter force leader state`：{ $stores }。如果某个 store 有这一行，且恢复结束六分钟后仍有 Region 缺失，就需要让它重新注册，做法见相关案例。如果 PD 拒绝过它的启动，请加上它的日志再次诊断
-step-register-stores = 对照部署检查 `pd-ctl store` 的输出。启动或重启 PD 中缺少的 store，让它们完成注册，但不要启动已被 unsafe recovery 移除的 store。两分钟后重新诊断
+step-register-stores = 对照部署检查 `pd-ctl store` 的输出。启动或重启 PD 中缺少的 store，让它们完成注册，但不要启动已被 unsafe recovery 移除或被标记为已销毁的 store。两分钟后重新诊断
 step-reset-policy = 先用 `ALTER TABLE … PLACEMENT POLICY=DEFAULT` 或 `ALTER RANGE global PLACEMENT POLICY=DEFAULT` 重置放置策略。然后缩容计算节点，等 PD 移除其上的 peer 后再重新部署（{ $link }）
 step-check-shared-address = 比较共用同一 client URL 的各成员的 `peer_urls`。如果其中某个已永久丢失，请按 ID 删除该成员；否则请为每个成员设置各自的 `advertise-client-urls`
 step-check-foreign-pd = 请分别对这些节点执行 `pd-ctl -u ADDRESS member`：{ $nodes }。如果某个节点自成一个集群，且没有 store 在使用它，请用 `tiup cluster scale-in` 移除
 step-check-unmanaged-member = 请确认这些成员是否应当运行。如果不应当，请在 `pd-ctl health` 显示其余成员构成多数派之后停止它们，再用 `pd-ctl member delete` 删除
-step-separate-addresses = 请为每个 store 配置各自的地址，并重启修改过的 store。TiFlash 的 `peer_address` 由其 proxy 配置中的 `advertise-addr` 决定。切勿启动已被 unsafe recovery 移除的 store 的节点
+step-separate-addresses = 请为每个 store 配置各自的地址，并重启修改过的 store。TiFlash 的 `peer_address` 由其 proxy 配置中的 `advertise-addr` 决定。切勿启动已被 unsafe recovery 移除或被标记为已销毁的 store 的节点
 step-find-keys = 列出每个 store 上的 Region，并在这些文件中查找包含缺失 key 的 Region。文件为空说明命令执行失败
 step-find-keys-destroyed = 列表中也包含已销毁的副本，其 `raft_local_state` 为 null，这些副本没有数据
 step-find-keys-offline = 在每个 store 上查找包含缺失 key 的 Region。该版本的 `tikv-ctl raft region` 只能从已停止的 store 的数据中列出 Region。请每次只停止一个 store，并先用 `--before` 检查
-step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已被 unsafe recovery 移除的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）。它们是最后的手段，请先复制该 store 的数据
+step-repair-keys = 如果某个 store 上有这样的 Region，请保留其数据：它可能是这些行仅存的副本，需要离线修复。这些文件只涵盖正在运行的 TiKV store：已停止的 store、TiFlash 以及已永久移除的 store 的磁盘上仍可能有这些行。只有这些地方也都没有时，才为这些 key 创建空 Region。两种修复都用 tikv-ctl 完成（{ $link }）。它们是最后的手段，请先复制该 store 的数据
 step-read-store-logs = 查看这些 store 的日志，其上的 peer 一直处于 pending 或 down 状态：{ $stores }。重点查找失败或始终未应用的快照
 step-read-operators = 查看 PD 是否有针对这些 Region 的 operator。如果有，PD 的日志会说明它们为何无法完成；如果没有，请检查 `pd-ctl store limit` 和各项调度限制
 step-stop-log-writer = 请在这些 store 的日志所在的机器上停止并禁用它们：{ $stores }。PD 没有它们的地址，或该地址已被其他 store 占用。不要重启它们，并请保留其数据
@@ -150,11 +150,11 @@ warn-stores-in-doubt = 不提供恢复命令：无法从文件中确定哪些 st
 warn-unlisted-leaders = 不提供恢复命令：以下 store 上有 Region 的 leader，却不在 store 列表中：{ $stores }。列表可能经过了筛选。请添加 `pd-ctl store` 和 `pd-ctl store check Tombstone` 的完整输出
 warn-offline-in-doubt = 无法确认以下 Offline store 是否存活：{ $stores }。如果它们已失效，则有 { $lost } 个 Region 没有多数派。确认之前不提供恢复命令：请添加 `pd-ctl store` 的完整输出，并启动已失效的 store，或将其指定为故障 store
 warn-offline = 以下 store 正在下线：{ $stores }。恢复之后，即使它们拥有某些 Region 的最后副本，PD 也可能将它们标记为 Tombstone
-warn-no-tikv-store = 没有 TiKV store 仍在运行。`unsafe remove-failed-stores` 至少需要一个运行中的 TiKV store 才能完成，却会立即将所有 store 标记为 Tombstone。请启动一个未被 unsafe recovery 移除的 TiKV store，或者从备份中恢复数据
+warn-no-tikv-store = 没有 TiKV store 仍在运行。`unsafe remove-failed-stores` 至少需要一个运行中的 TiKV store 才能完成，却会立即将所有 store 标记为 Tombstone。请启动一个未被 unsafe recovery 移除、也未被标记为已销毁的 TiKV store，或者从备份中恢复数据
 warn-already-recovered = 不建议执行恢复：日志表明这些 Region 已经恢复过。PD 列出的是它们已失效的记录，见 [region-refused]
 warn-no-recovery = TiKV 6.1 之前没有 `unsafe remove-failed-stores`，或只有同名的实验功能。需要用 tikv-ctl 离线修复存活的 store（https://docs.pingcap.com/tidb/stable/tikv-control）。计划中对恢复的预测适用于更高的版本
-warn-only-witnesses = 以下 Region 只有 witness 仍在运行，而 witness 没有数据：{ $regions }。`unsafe remove-failed-stores` 无法完成，请让它们的一个未被 unsafe recovery 移除的故障 store 恢复运行
-warn-metadata-lost = 如果故障 store 永久丢失，整个数据库都会丢失：TiDB 所有表的定义都保存在其中。请重新启动其中未被 unsafe recovery 移除的 store，或者从备份中恢复数据
+warn-only-witnesses = 以下 Region 只有 witness 仍在运行，而 witness 没有数据：{ $regions }。`unsafe remove-failed-stores` 无法完成，请让它们的一个未被 unsafe recovery 移除、也未被标记为已销毁的故障 store 恢复运行
+warn-metadata-lost = 如果故障 store 永久丢失，整个数据库都会丢失：TiDB 所有表的定义都保存在其中。请重新启动其中未被 unsafe recovery 移除、也未被标记为已销毁的 store，或者从备份中恢复数据
 
 ## When PD has finished with a TiFlash replica
 

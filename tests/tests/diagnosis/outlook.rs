@@ -142,7 +142,7 @@ fn keys_without_a_region_long_after_a_recovery_are_unavailable() {
     assert!(evidence[1].contains("FF000FA00000000000FA\" to \""), "{evidence:?}");
     assert!(commands(gap)[0].starts_with("tikv-ctl --host 10.0.1.3:20160 raft region"));
     let repair = gap.cures[0].steps.last().expect("it has steps").note(Lang::En);
-    assert!(repair.contains("removed by unsafe recovery may still have the rows"), "{repair}");
+    assert!(repair.contains("permanently removed stores may still have the rows"), "{repair}");
 
     // Muting the outage does not make up for the Region that could not be checked.
     report.muted = vec![Code::RowsWithoutRegion, Code::GivenUpNodeDeployed];
