@@ -488,7 +488,7 @@ view = View
 ## Sharing
 
 share = Share
-share-intro = Nothing is uploaded.
+share-intro = Sharing uploads nothing. The link itself contains the run.
 share-keep-names = Keep my names
 share-names-replaced = Links, embeds, pictures and HTML files replace the names of your hosts, labels, tables and cluster with names such as tikv-3 and zone-1.
 share-names-kept = Links, embeds, pictures and HTML files contain the real names of your hosts, labels, tables and cluster.
@@ -507,17 +507,17 @@ share-links = Link
 share-link-field = Link to this run
 share-copy-link = Copy link
 share-copy-address = Copy short link
-share-no-address = A short link can contain only an incident, its releases and a moment. This run contains more.
+share-no-address = This run has no short link. A short link can contain only an incident, its releases and a time.
 share-copied = Copied.
 share-not-copied = The browser did not allow copying. Copy the selected link manually.
 share-files = File
 share-save-run = Save run (.scn)
-share-save-run-hint = A text file with the cluster and its commands. Open it here or with the regionscope command.
+share-save-run-hint = The file contains the cluster and all commands as text. Open it here or with the regionscope program.
 share-exports = Export
 share-save-svg = SVG image
 share-save-png = Save picture
 share-save-mermaid = Mermaid sequence diagram
-share-mermaid-hint = For a Mermaid sequence diagram, first open Messages for this release.
+share-mermaid-hint = To export a Mermaid sequence diagram, first open the Messages view for this release.
 share-cluster = Cluster
 share-open = Open
 share-choose-file = Open a file…
@@ -528,7 +528,7 @@ share-not-opened = Cannot open: { $reason }
 opening-failed = This run cannot be opened
 opening-other-cluster = Continue with another cluster
 share-link-length = { $characters } characters
-share-link-too-long = { $characters } characters. Some mail and chat programs cut off links after { $limit } characters. Save the run as a file instead.
+share-link-too-long = The link has { $characters } characters. Some mail and chat programs cut off links after { $limit } characters, so save the run as a file instead.
 
 ## Why
 

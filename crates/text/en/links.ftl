@@ -2,9 +2,9 @@
 
 ## Errors of links
 
-link-not-a-link = The link does not start with a version mark, such as #v2.
-link-too-long = The link is too long: the limit is { $characters } characters, and { $mib } MiB when unpacked. Ask for the run as a file
-link-too-large-to-share = This run is too large for a link: the limit is { $characters } characters, and { $mib } MiB when unpacked. Save it as a file instead
+link-not-a-link = This is not a RegionScope link. Such a link has a version after its #, as in #v2.
+link-too-long = The link is too long to open. Ask its sender for the run as a file. A link can hold { $characters } characters, or { $mib } MiB when unpacked
+link-too-large-to-share = This run is too large for a link. Save it as a file instead. A link can hold { $characters } characters, or { $mib } MiB when unpacked
 link-newer = The link has version { $version } and requires a newer RegionScope. Reload the page
 link-course = This link holds a course, not a run. Open it on the course page
 link-damaged = The link is incomplete or has been changed. Copy the whole link again
@@ -41,29 +41,29 @@ outcome-lost = tables with lost writes
 outcome-empty = Regions created empty
 outcome-tiflash = tables waiting for TiFlash
 outcome-dead-peers = dead peers
-outcome-loops = orphaned resolve loops
+outcome-loops = needless address lookups that keep repeating
 outcome-running = running stores
 outcome-offline = Offline stores
 outcome-tombstone = Tombstone stores
 outcome-refused = refused commands
 outcome-timestamps = TiDB gets timestamps from PD
 
-## Withdrawn cures and stories
+## Withdrawn repairs and stories
 
-withdrawn-cure = Do not use this cure on a real cluster.
-withdrawn-story = This story was withdrawn as untrue.
+withdrawn-cure = Do not use this repair on a real cluster.
+withdrawn-story = This story was withdrawn because it is wrong.
 withdrawn-warning = { $headline } { $reason }
 withdrawn-open-story = Open the corrected story
 withdrawn-open-exercise = Open the corrected exercise
-withdrawn-split-brain = It lets given-up stores return, which can cause split brain.
-withdrawn-deletes-early = It deletes the data of two stores before a step that PD can refuse.
-withdrawn-fault-returns = It deletes only one half of the lost split, and the fault can return when PD's leader changes.
-withdrawn-lost-nodes = A real upgrade fails at the lost nodes that TiUP still lists.
+withdrawn-split-brain = It lets stores that unsafe recovery removed start again, which can cause split brain.
+withdrawn-deletes-early = It deletes the data of two stores too early. PD can still refuse the next step.
+withdrawn-fault-returns = It deletes PD's record of only one of the two Regions from the lost split. The fault can return when PD's leader changes.
+withdrawn-lost-nodes = On a real cluster, its upgrade fails because TiUP still lists the lost nodes.
 withdrawn-faulty-release = It upgrades to 8.5.7, whose bug tikv#19980 can cause an outage.
-withdrawn-pending-peers = While peers are pending, the upgrade restarts the stores that have the only current replicas.
+withdrawn-pending-peers = Its upgrade starts before all replicas have caught up, and restarts the stores with the only up-to-date replicas.
 withdrawn-stops-all = It stops all working TiKV stores at once.
-withdrawn-nodes-remain = It leaves the given-up nodes in TiUP, which can start them again.
+withdrawn-nodes-remain = TiUP still lists the nodes that unsafe recovery removed, and can start them again.
 withdrawn-no-wait = It does not make sure that the cluster is ready for the next command.
-withdrawn-disks-unchecked = It gives stores up without checking that their disks are lost.
+withdrawn-disks-unchecked = It removes stores with unsafe recovery without checking that their disks are lost.
 withdrawn-both-write = Both builds accept writes after this recovery. The bug leaves old learners on TiFlash.
 withdrawn-never-refused = No release refuses to delete this TiFlash store.

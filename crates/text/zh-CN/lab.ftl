@@ -461,7 +461,7 @@ view = 视图
 ## Sharing
 
 share = 分享
-share-intro = 不会上传任何内容。
+share-intro = 分享不会上传任何内容，运行就保存在链接本身中。
 share-keep-names = 保留我的名称
 share-names-replaced = 链接、嵌入内容、图片和 HTML 文件会把你的主机名、标签、表名和集群名替换为 tikv-3、zone-1 这样的名称。
 share-names-kept = 链接、嵌入内容、图片和 HTML 文件中包含你真实的主机名、标签、表名和集群名。
@@ -480,12 +480,12 @@ share-links = 链接
 share-link-field = 本次运行的链接
 share-copy-link = 复制链接
 share-copy-address = 复制短链接
-share-no-address = 短链接只能包含故障案例、版本与时刻，而本次运行包含更多内容。
+share-no-address = 本次运行没有短链接。短链接只能包含故障案例、版本与时刻。
 share-copied = 已复制。
 share-not-copied = 浏览器不允许复制。请手动复制选中的链接。
 share-files = 文件
 share-save-run = 保存运行（.scn）
-share-save-run-hint = 包含集群与命令的文本文件，可在此处或用 regionscope 命令打开。
+share-save-run-hint = 该文件以文本形式保存集群和所有命令，可在此处或用 regionscope 程序打开。
 share-exports = 导出
 share-save-svg = SVG 图片
 share-save-png = 保存图片
@@ -501,7 +501,7 @@ share-not-opened = 无法打开：{ $reason }
 opening-failed = 无法打开此运行
 opening-other-cluster = 改用其他集群继续
 share-link-length = { $characters } 个字符
-share-link-too-long = { $characters } 个字符。部分邮件与聊天软件会截断超过 { $limit } 个字符的链接，请改为保存文件。
+share-link-too-long = 链接有 { $characters } 个字符。部分邮件与聊天软件会截断超过 { $limit } 个字符的链接，请改为保存文件。
 
 ## Why
 

@@ -155,7 +155,7 @@ fn a_withdrawn_cure_warns_and_leads_to_the_corrected_story() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("?incident=live-store-tombstone&a=8.5.2&at=518200&cure=1")?;
     wait_for_text(&browser, ".notices .withdrawn", "split brain")?;
-    wait_for_text(&browser, "[data-testid=exercise-outcome] strong", "Do not use this cure")?;
+    wait_for_text(&browser, "[data-testid=exercise-outcome] strong", "Do not use this repair")?;
     browser.wait_for_count("[data-testid=to-try] .withdrawn", 1)?;
 
     browser.click_at(".notices .withdrawn a")?;

@@ -82,7 +82,7 @@ fn the_figure_of_an_old_file_has_the_warning() -> Result<()> {
     assert!(story("pd-5044")?.opening.en.starts_with("This story was withdrawn"));
 
     let cures = story("tikv-9590")?.cures;
-    let warns = cures.iter().map(|cure| cure.text.en.starts_with("Do not use this cure"));
+    let warns = cures.iter().map(|cure| cure.text.en.starts_with("Do not use this repair"));
     assert_eq!(warns.collect::<Vec<_>>(), [false, true]);
     Ok(())
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::{TESTS, call};
 
 const OLD_RUN: &str = "compat/bf3e6be5/cure-live-store-tombstone.scn";
-const WARNING: &str = "Do not use this cure on a real cluster.";
+const WARNING: &str = "Do not use this repair on a real cluster.";
 
 /// Standard output and standard error of a call that succeeds.
 fn outputs(line: &str) -> [String; 2] {
