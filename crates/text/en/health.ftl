@@ -26,13 +26,13 @@ advice-if-lost = { $count ->
 }
 advice-if-data-lost = If the data of { $stores } is lost: { $repair }
 advice-never-start = Afterwards, never start { $stores } with the old data.
-advice-tried = In a simulated trial of this repair, { $result }.
-advice-tried-in = In a simulated trial of this repair on { $releases }, { $result }.
+advice-tried = In a simulated trial, { $result }.
+advice-tried-in = In a simulated trial on { $releases }, { $result }.
 advice-ends-healthy = the cluster was healthy after { $time }
 advice-ends-writable = writes worked again after { $time }
 advice-ends-cured = this problem was gone after { $time }
-advice-still-broken = This repair leaves other problems: { $faults }.
-advice-still-broken-in = In { $releases }, this repair leaves other problems: { $faults }.
+advice-still-broken = Other problems remain: { $faults }.
+advice-still-broken-in = Other problems remain in { $releases }: { $faults }.
 advice-also-takes = The trial also included: { $repairs }.
 advice-and = { $first }; { $next }
 advice-unwritable = { $tables } cannot be written

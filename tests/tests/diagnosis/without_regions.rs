@@ -58,7 +58,7 @@ fn a_rule_for_more_voters_than_stores_is_unmet() {
     let short = without_regions(Situation::after(THREE, "pd-ctl config set max-replicas 5"));
 
     assert_eq!(short.health(), Health::Degraded);
-    assert!(short.causes(Code::RuleUnmet)[0].contains("asks for 5"));
+    assert!(short.causes(Code::RuleUnmet)[0].contains("pd/default is 5"));
 }
 
 #[test]

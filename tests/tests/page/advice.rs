@@ -208,7 +208,7 @@ fn advice_for_one_region_names_the_table_that_it_breaks_and_the_release() {
     assert!(!with_bug.is_good && with_bug.sentence.contains("writes work"), "{recover:#?}");
     assert_eq!(
         with_bug.warnings[0],
-        "In 8.5.2, this repair leaves other problems: shop.stock has no working TiFlash replica."
+        "Other problems remain in 8.5.2: shop.stock has no working TiFlash replica."
     );
     let other_repairs = with_fix.other_repairs.as_deref().unwrap_or_default();
     assert!(other_repairs.contains("Add 2 TiKV"), "{recover:#?}");

@@ -27,6 +27,6 @@ fn the_version_flag_of_a_tool_is_no_mistake() {
     for line in ["pd-ctl -V\n", "tikv-ctl --version\n", "tiup cluster --version\n"] {
         let (_, text) = outcome(&mut regionscope(CAPS, "console", line));
 
-        assert!(text.contains("not modelled"), "{text}");
+        assert!(text.contains("the simulation does not"), "{text}");
     }
 }

@@ -307,7 +307,7 @@ rebuild-under-way = { $count ->
    *[other] PD is rebuilding the replicas and has { $count } Regions left
 }
 rebuild-done = PD has nothing left to rebuild: all replicas are on other stores
-rebuild-voters-missing = No Region has a replica on these stores any more, but some Regions still lack voters. One has only { $count } of { $wanted }
+rebuild-voters-missing = No replica is left to move away, but some Regions still lack voters. One has only { $count } of { $wanted }
 rebuild-blocked = PD cannot rebuild the replicas by itself
 rebuild-partly-blocked = PD cannot rebuild { $count } of the { $total } replicas by itself
 rebuild-others-start = PD starts to rebuild the rest in about { $time }

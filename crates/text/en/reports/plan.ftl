@@ -27,8 +27,8 @@ report-read-replicas = { $count ->
    *[other] TiFlash replicas of { $count } tables
 }
 report-read-logs = { $count ->
-    [one] log positions of { $count } store
-   *[other] log positions of { $count } stores
+    [one] Raft log positions of { $count } store
+   *[other] Raft log positions of { $count } stores
 }
 report-next = The most useful addition would be the output of: { $command }
 report-problems = PROBLEMS
@@ -211,7 +211,7 @@ plan-outdated = { $count ->
 plan-masked = Addresses, names and keys are masked. Replace `HOST_OF_STORE_4` with the host of store 4, and `db.table_45` with the name of table 45. IDs, releases and the names of labels are real
 plan-start-again = If TiUP has deployed the cluster, the commands below start the stores again. `tiup cluster list` shows `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. You can also run `systemctl start tikv-20160` on the store’s machine, with the store’s port in place of 20160. If only the machine is broken, move its disks and its address to another machine
 plan-which-store = { $file }: tikv-ctl does not print which store this is. It may be any of { $stores }. Put the store’s ID into the file’s name, such as store-4.json
-plan-short-dump = The log positions of store { $store } cover only { $read } of its { $count } Regions. From 6.5 on, tikv-ctl prints at most 16 unless you add `--limit 0`
+plan-short-dump = The Raft log positions of store { $store } cover only { $read } of its { $count } Regions. From 6.5 on, tikv-ctl prints at most 16 unless you add `--limit 0`
 plan-not-used = { $count ->
     [one] { $files } is not used: it is { $kind }
    *[other] { $files } are not used: each is { $kind }
@@ -380,7 +380,10 @@ live-state = The state in your files
 live-cure = Play the repair
 live-cure-text = This runs the commands from “Check your cluster” one after the other. At each waiting step, the simulation runs until that step’s condition is met.
 live-red = A Region is red if one of its replicas does not answer.
-live-no-leader = { $count } have no leader: select “no leader” to see only these.
+live-no-leader = { $count ->
+    [one] One Region has no leader. Select “no leader” to see only that Region.
+   *[other] { $count } Regions have no leader. Select “no leader” to see only these.
+}
 live-no-replica = { $count } of them have lost every replica.
 live-changes = Replica changes that were in progress are treated as complete.
 live-masked = Names are masked: db.table_45 is the table with ID 45.

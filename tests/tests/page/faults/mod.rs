@@ -209,8 +209,8 @@ fn precheck_begins_with_the_repair_of_the_filled_button() {
 
     assert_eq!(filled_button(&mut screen).as_deref(), Some("Mount the disk and start"));
     let text = precheck.text(Lang::En);
-    let advice = "What helps:\n  mount disk of 503\n  start store 503\nIn a simulated trial of \
-                  this repair, the cluster";
+    let advice = "What helps:\n  mount disk of 503\n  start store 503\nIn a simulated trial, \
+                  the cluster";
     assert!(text.contains(advice) && text.contains("Only if store 503 can never return"), "{text}");
 }
 
