@@ -3,15 +3,14 @@
 
 use std::collections::BTreeMap;
 
+use figure::story::line_checks;
 use scenario::story::StatedHealth;
 use scenario::{
-    Bound, Claim, ClusterMeasure, Condition, IssuedRequest, LineCheck, Request, RequestOrigin, Run,
-    Wait,
+    Bound, Claim, ClusterMeasure, Condition, IssuedRequest, LineCheck, RequestOrigin, Run,
 };
 use scenario::{FIRST_ELECTIONS, Step, holds, measure_value, revision};
 use serde::Serialize;
 use sim::{Cluster, StoreId};
-use tool_output::log;
 use view::judgement::{Health, Verdict};
 use view::{Lang, Projector};
 
@@ -40,10 +39,7 @@ impl LineChecks {
     /// Collects the scenario's checks, except those that are limited to other releases.
     pub(crate) fn from_run(run: &Run) -> LineChecks {
         let release = run.record().clusters[0].release;
-        let applies = |check: &&LineCheck| {
-            check.releases.is_empty()
-                || release.is_some_and(|release| check.releases.contains(&release))
-        };
+        let applies = |check: &&LineCheck| line_checks::applies_to(check, release);
 
         let mut by_line = BTreeMap::new();
         for line in run.scenario().steps.iter().flat_map(|step| &step.lines) {
@@ -66,7 +62,6 @@ impl LineChecks {
         let Some(checks) = by_line.get(&line) else { return Vec::new() };
 
         let evaluate = |check: &LineCheck| {
-            let is_true = is_claim_true(&check.claim, answer, has_failed, cluster);
             // The result of a check on a number also shows that number.
             let measured_value = match &check.claim {
                 Claim::Condition(Condition::Within(measure, _)) => measure_value(measure, cluster),
@@ -75,26 +70,12 @@ impl LineChecks {
             CheckResult {
                 line: check.line_number,
                 check: check.to_string(),
-                // `check.holds` is false for `check not ...`.
-                as_expected: is_true == check.holds,
+                as_expected: line_checks::is_met(check, answer, has_failed, cluster),
                 found: measured_value,
-                expects_failure: expects_failure(check, &issued.request),
+                expects_failure: line_checks::expects_failure(check, &issued.request),
             }
         };
         checks.iter().map(evaluate).collect()
-    }
-}
-
-/// Whether the claim of a `check` line is true, after a request has got this `answer`.
-fn is_claim_true(claim: &Claim, answer: &str, has_failed: bool, cluster: &Cluster) -> bool {
-    match claim {
-        Claim::Condition(condition) => holds(condition, cluster),
-        Claim::Refused(text) => has_failed && contains_ignoring_layout(answer, text),
-        Claim::Answer(text) => contains_ignoring_layout(answer, text),
-        Claim::Log(file, text) => {
-            let mut lines = log::all_lines(cluster).filter(|line| line.file == *file);
-            lines.any(|line| contains_ignoring_layout(&line.without_time(), text))
-        }
     }
 }
 
@@ -183,22 +164,4 @@ fn claims_outage(run: &Run, steps: &[&Step]) -> bool {
         matches!(condition, Condition::Writable(_) | Condition::AllLed | Condition::PdHasLeader)
     });
     last_claim.is_some_and(|(_, is_available)| !is_available)
-}
-
-/// Whether `check` expects `request` to fail: it claims a refusal, or it denies the very condition
-/// that the request waits for.
-fn expects_failure(check: &LineCheck, request: &Request) -> bool {
-    match (&check.claim, request) {
-        (Claim::Refused(_), _) => check.holds,
-        (Claim::Condition(denied), Request::Wait(Wait::Until { condition, .. })) => {
-            !check.holds && denied == condition
-        }
-        _ => false,
-    }
-}
-
-/// Whether `text` contains `part`. Each run of white space in `text` counts as one space, so that
-/// the layout of tables and JSON does not matter.
-fn contains_ignoring_layout(text: &str, part: &str) -> bool {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").contains(part)
 }

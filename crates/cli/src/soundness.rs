@@ -1,154 +1,94 @@
-//! Checks a scenario before its pictures are written, since a picture of a failed step would
-//! mislead. A *flaw* is an unexpected refusal, an unmet `check` or `expect` line, or a `look` line
-//! that names a store, table or Region that does not exist.
+//! Prints the flaws of a scenario before its pictures are written, since a picture of a failed step
+//! would mislead. [`StoryCheck`] finds them. Likely mistakes that are no flaws get a warning.
 
-use anyhow::Result;
+use figure::story::flaws::{FlawKind, StoryCheck, StoryFlaw, cluster_name_flaws};
 use scenario::{Condition, ConsoleOutcome, Request, RequestOrigin, Run, Scenario, Wait};
-use sim::{Command, Release};
+use sim::Command;
+use view::Lang;
 
 use crate::checks::unexpected_outage;
 use crate::terminal;
-use crate::transcript::{Exchange, Transcript};
+use crate::transcript::{self, Exchange, Transcript};
 
-/// The flaws of a scenario in one release.
-#[derive(Default)]
-struct Flaws {
-    /// A message for each flaw, with its line number.
-    messages: Vec<String>,
-    /// The messages of the flaws that are refusals, each with the origin of the refused command.
-    refusals: Vec<(RequestOrigin, String)>,
-}
-
-/// Plays the scenario in each of its releases, and prints its flaws. Returns whether it has none.
-pub(crate) fn check(scenario: &Scenario) -> Result<bool> {
-    let mut flaws_by_release = Vec::new();
-    for release in scenario.releases {
-        flaws_by_release.push(find_flaws(scenario, release)?);
+/// Plays the scenario, and prints its flaws. Returns whether it can be published.
+pub(crate) fn check(scenario: &Scenario) -> bool {
+    let mut check = StoryCheck::new(scenario, Some(transcript::apply_jq_filter));
+    // With a second release, in which it succeeds, a failure is probably the point of the story.
+    let mut transcript = None;
+    if scenario.releases.len() == 1 {
+        transcript = check.release_runs().next().map(Transcript::attach);
     }
-    let messages_by_release = without_intended_refusals(scenario, &flaws_by_release);
+    let flaws = check.finish();
 
-    // A flaw that all releases share is printed once, without a release.
-    let is_shared = |flaw: &String| messages_by_release.iter().all(|others| others.contains(flaw));
-    for (index, release) in scenario.releases.into_iter().enumerate() {
-        for flaw in &messages_by_release[index] {
-            if !is_shared(flaw) {
-                terminal::print_error(&format!("{flaw} (in {release})"));
-            } else if index == 0 {
-                terminal::print_error(flaw);
-            }
-        }
-    }
-
-    let is_sound = messages_by_release.iter().all(Vec::is_empty);
-    if !is_sound {
-        terminal::print_note("Nothing was written. `regionscope run` shows each answer");
-        if flaws_by_release.iter().any(|flaws| !flaws.refusals.is_empty()) {
-            terminal::print_note("If a refusal is part of the story, add `check refused` after it");
-        }
-    }
-    Ok(is_sound)
-}
-
-/// The messages of each release's flaws, except for intended refusals. A scenario with `expect`
-/// lines for two releases is meant to show how they differ. So a command that one release refuses
-/// and the other accepts is taken to be intended.
-fn without_intended_refusals(scenario: &Scenario, flaws_by_release: &[Flaws]) -> Vec<Vec<String>> {
-    let is_intended = |origin: &RequestOrigin| {
-        let refuses = |flaws: &Flaws| flaws.refusals.iter().any(|(refused, _)| refused == origin);
-        scenario.expectations.len() > 1 && !flaws_by_release.iter().all(refuses)
-    };
-
-    let mut messages_by_release = Vec::new();
-    for flaws in flaws_by_release {
-        let mut messages = flaws.messages.clone();
-        for (origin, refusal) in &flaws.refusals {
-            if is_intended(origin) {
-                messages.retain(|message| message != refusal);
-            }
-        }
-        messages_by_release.push(messages);
-    }
-    messages_by_release
-}
-
-/// Plays the scenario in one release, and collects its flaws. Likely mistakes that are not flaws
-/// are printed as warnings.
-fn find_flaws(scenario: &Scenario, release: Release) -> Result<Flaws> {
-    let mut run = Run::from_releases(scenario.clone(), &[release], None)?;
-    let transcript = Transcript::attach(&mut run);
-    let mut flaws = Flaws { messages: cluster_name_failures(scenario), refusals: Vec::new() };
-
-    // Play step by step, and check each step's commands and `look` lines when it is done.
-    while let Some(step_index) = run.start_next_step() {
-        run.finish_script();
-        for exchange in transcript.take() {
-            flaws.check_exchange(&exchange, &run);
-        }
-        if scenario.releases.len() == 1 {
-            for warning in early_wait_warnings(&run, step_index) {
+    for (run, release) in check.release_runs().zip(scenario.releases) {
+        if let Some(transcript) = &transcript {
+            for warning in likely_mistakes(run, transcript) {
                 terminal::print_note(&format!("warning: {warning}"));
             }
         }
-
-        let specs = scenario.steps[step_index].scenes.iter();
-        for spec in specs.filter(|spec| spec.release.is_none_or(|only| only == release)) {
-            for problem in spec.missing_subjects(&run.clusters()[0].cluster) {
-                flaws.messages.push(format!("line {}: {}", spec.line, problem.en));
-            }
+        if let Some(warning) = unexpected_outage(run) {
+            terminal::print_note(&format!("{warning} (in {release})"));
         }
     }
 
-    // The `expect` lines apply at the scenario's end, which may be after its last step.
-    if !scenario.expectations.is_empty() {
-        run.advance(scenario.end.max(run.now()));
-    }
-    if let Some(warning) = unexpected_outage(&run) {
-        terminal::print_note(&format!("{warning} (in {release})"));
-    }
-    if let Some((expectation, results)) = run.expectation(0) {
-        for (check, is_met) in expectation.checks.iter().zip(results) {
-            if !is_met {
-                flaws.messages.push(format!("line {}: expected {check}", check.line_number));
-            }
+    for flaw in &flaws {
+        if flaw.prevents_publishing() {
+            terminal::print_error(&describe_flaw(flaw));
+        } else {
+            terminal::print_note(&format!("warning: {}", describe_flaw(flaw)));
         }
     }
-    Ok(flaws)
+
+    let is_sound = !flaws.iter().any(StoryFlaw::prevents_publishing);
+    if !is_sound {
+        terminal::print_note("Nothing was written. `regionscope run` shows each answer");
+        if flaws.iter().any(|flaw| matches!(flaw.kind, FlawKind::Refused { .. })) {
+            terminal::print_note("If a refusal is part of the story, add `check refused` after it");
+        }
+    }
+    is_sound
 }
 
-impl Flaws {
-    /// Adds the flaws of one command: an unexpected refusal, and the unmet checks after it.
-    ///
-    /// Other failures are not flaws: a wait that times out, or a query that finds nothing, is how a
-    /// story shows that something does not happen.
-    fn check_exchange(&mut self, exchange: &Exchange, run: &Run) {
-        let request = run.issued().iter().rfind(|issued| issued.origin == exchange.origin);
-        let is_refused = request
-            .is_some_and(|issued| matches!(issued.outcomes[0], Some(ConsoleOutcome::Refused(_))));
-        // In strict mode, `failed_lines` adds the command's own failure to the unmet checks. That
-        // failure is a flaw only if the command was refused.
-        let messages = |is_strict| failed_lines(std::slice::from_ref(exchange), is_strict);
-        self.messages.extend(messages(is_refused));
-        if !exchange.fails_unexpectedly() {
-            return;
+fn describe_flaw(StoryFlaw { line, kind, only_in }: &StoryFlaw) -> String {
+    let problem = match kind {
+        FlawKind::OtherCluster { first, name } => {
+            format!("earlier commands call the cluster {first}, not {name}")
         }
-
-        // Remember a refusal, because it may turn out to be intended once all releases have run.
-        // In strict mode, the first message is the one about the command's own failure.
-        let is_strict = true;
-        let failure = messages(is_strict).swap_remove(0);
-        if is_refused {
-            self.refusals.push((exchange.origin, failure));
-        } else if run.scenario().releases.len() == 1 {
-            // With no second release in which the command succeeds, this is probably a mistake.
-            terminal::print_note(&format!("warning: {failure}"));
+        FlawKind::Refused { command, answer } => format!("{command}: {}", answer.en),
+        FlawKind::UnmetCheck(check) => check.clone(),
+        FlawKind::UnmetExpectation(condition) => format!("expected {condition}"),
+        FlawKind::MissingSubject(message) => message.en.clone(),
+        FlawKind::FalseVerdict(words) => {
+            format!("the simulation contradicts the verdict \"{}\"", words.get(Lang::En))
         }
+    };
+    match only_in {
+        Some(release) => format!("line {line}: {problem} (in {release})"),
+        None => format!("line {line}: {problem}"),
     }
 }
 
-/// A warning for each wait of a step for a TiFlash replica that ended at the very time when that
-/// replica was changed. Such a wait saw old values: TiDB keeps `AVAILABLE` and `PROGRESS` until its
-/// next poll.
-fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
+/// A warning for each query or wait of a finished `run` that has failed unexpectedly, and for each
+/// wait that has ended too early.
+fn likely_mistakes(run: &Run, transcript: &Transcript) -> Vec<String> {
+    let is_refused = |exchange: &Exchange| {
+        let mut requests = run.issued().iter().filter(|issued| issued.origin == exchange.origin);
+        requests.any(|issued| matches!(issued.outcomes[0], Some(ConsoleOutcome::Refused(_))))
+    };
+    let mut warnings = Vec::new();
+    for exchange in transcript.take() {
+        // A refusal is a flaw, and is printed as such.
+        if exchange.fails_unexpectedly() && !is_refused(&exchange) {
+            warnings.push(describe_failure(&exchange));
+        }
+    }
+    warnings.extend(early_wait_warnings(run));
+    warnings
+}
+
+/// A warning for each wait for a TiFlash replica that ended at the very time when that replica was
+/// changed. Such a wait saw old values: TiDB keeps `AVAILABLE` and `PROGRESS` until its next poll.
+fn early_wait_warnings(run: &Run) -> Vec<String> {
     let mut warnings = Vec::new();
     // The table and the time of each change of TiFlash replicas so far.
     let mut changes = Vec::new();
@@ -157,15 +97,15 @@ fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
             changes.push((table, issued.at));
         }
 
-        // Look only at this step's waits for a TiFlash replica that have reached their condition.
+        // Look only at the waits for a TiFlash replica that have reached their condition.
         let Request::Wait(Wait::Until { condition: Condition::Available(table), .. }) =
             &issued.request
         else {
             continue;
         };
         let Some(ConsoleOutcome::Reached(reached_at)) = issued.outcomes[0] else { continue };
-        let RequestOrigin::Step { step, line } = issued.origin else { continue };
-        if step == step_index && changes.contains(&(table, reached_at)) {
+        let RequestOrigin::Step { line, .. } = issued.origin else { continue };
+        if changes.contains(&(table, reached_at)) {
             warnings.push(format!(
                 "line {line}: this wait ends at once, because TiDB still shows the PROGRESS from \
                  before the change. Put `wait 5s` before it"
@@ -177,36 +117,35 @@ fn early_wait_warnings(run: &Run, step_index: usize) -> Vec<String> {
 
 /// A failure for each TiUP command that names a different cluster than the scenario's first did.
 pub(crate) fn cluster_name_failures(scenario: &Scenario) -> Vec<String> {
-    let first = scenario.cluster_name.as_deref().unwrap_or_default();
-    let mut failures = Vec::new();
-    for (line, name) in scenario.other_cluster_names() {
-        failures
-            .push(format!("line {line}: earlier commands call the cluster {first}, not {name}"));
-    }
-    failures
+    cluster_name_flaws(scenario).iter().map(describe_flaw).collect()
 }
 
 /// A message for each check that was not met and, if `strict`, for each request that failed
 /// unexpectedly.
 pub(crate) fn failed_lines(commands: &[Exchange], strict: bool) -> Vec<String> {
     let mut failures = Vec::new();
-    for exchange @ Exchange { command, answer, checks, origin, .. } in commands {
+    for exchange in commands {
         if strict && exchange.fails_unexpectedly() {
-            let answer = answer.lines().next().unwrap_or_default();
-            failures.push(match origin {
-                RequestOrigin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
-                RequestOrigin::Console => format!("{command}: {answer}"),
-            });
+            failures.push(describe_failure(exchange));
         }
-        let unmet = checks.iter().filter(|check| !check.as_expected);
+        let unmet = exchange.checks.iter().filter(|check| !check.as_expected);
         failures.extend(unmet.map(|result| format!("line {}: {}", result.line, result.check)));
     }
     failures
 }
 
+fn describe_failure(Exchange { command, answer, origin, .. }: &Exchange) -> String {
+    let answer = answer.lines().next().unwrap_or_default();
+    match origin {
+        RequestOrigin::Step { line, .. } => format!("line {line}: {command}: {answer}"),
+        RequestOrigin::Console => format!("{command}: {answer}"),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use scenario::library;
+    use sim::Release;
 
     use super::*;
 
@@ -225,7 +164,7 @@ mod tests {
                 let mut run =
                     Run::from_releases(scenario, &[Release::V8_5_8], None).expect("it runs");
                 run.run_to_end();
-                assert_eq!(early_wait_warnings(&run, 0).len(), early, "{pause}");
+                assert_eq!(early_wait_warnings(&run).len(), early, "{pause}");
             }
         }
 
@@ -233,7 +172,8 @@ mod tests {
         fn the_stories_of_the_library_are_sound() {
             for id in library::incident_ids().chain(library::tour_ids()) {
                 let scenario = library::load(id).expect("it is in the library");
-                assert!(check(&scenario).expect("it can be run"), "{id}");
+                let mut check = StoryCheck::new(&scenario, Some(transcript::apply_jq_filter));
+                assert_eq!(check.finish(), [], "{id}");
             }
         }
     }

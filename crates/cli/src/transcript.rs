@@ -58,7 +58,7 @@ impl Transcript {
         let checks = LineChecks::from_run(run);
         let scenario = Scenario::clone(run.scenario());
         let mut known_stores = store_ids(&run.clusters()[0].cluster);
-        run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
+        run.add_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let mut exchange = Exchange::new(issued, &clusters[0].cluster, &checks);
             exchange.written = written_command(&scenario, issued.origin);
 

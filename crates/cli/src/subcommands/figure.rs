@@ -79,7 +79,7 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
             return Ok(ExitReason::NotEnoughData);
         }
         // This prints whatever does not happen as the scenario says. Such a scenario gets no figure.
-        if !soundness::check(&scenario)? {
+        if !soundness::check(&scenario) {
             return Ok(ExitReason::NotAsExpected);
         }
 

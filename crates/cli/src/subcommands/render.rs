@@ -150,7 +150,7 @@ fn render_story(saved: SavedRun, options: &Options) -> Result<ExitReason> {
     let mut scenario = saved.scenario;
     scenario.seed = saved.record.seed;
     // A picture of a failed step would mislead, so a scenario with flaws is reported instead.
-    if !soundness::check(&scenario)? {
+    if !soundness::check(&scenario) {
         return Ok(ExitReason::NotAsExpected);
     }
     // With `--tikv`, both sides of the story play that release, so no other one is shown.

@@ -10,12 +10,15 @@
 //! and [`step_play`] say what is running while it plays. [`step_view`] renders it as HTML, and
 //! [`slides`] as a slide. [`dial`] draws the story at other values of its dial. [`messages`]
 //! records the messages that a picture shows, and `fix_picture` explains the fix's decision.
+//! [`flaws`] judges a story before it is published.
 
 pub mod dial;
 mod earlier_step;
 pub(crate) mod fix_picture;
+pub mod flaws;
 pub(crate) mod frame_heights;
 pub(crate) mod large_values;
+pub mod line_checks;
 pub mod messages;
 pub mod phases;
 pub mod procedure;

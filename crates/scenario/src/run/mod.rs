@@ -69,7 +69,7 @@ pub struct Run {
     comparisons: Vec<DivergenceFinder>,
     /// The moment of which [`Run::advance_bounded`] has processed only some events.
     partial_moment: Option<Millis>,
-    observer: Option<Observer>,
+    observers: Vec<Observer>,
     /// See [`Run::work`].
     work: u64,
 }
@@ -265,7 +265,7 @@ impl Run {
             named_cause: None,
             comparisons,
             partial_moment: None,
-            observer: None,
+            observers: Vec::new(),
             work: 0,
         };
         run.start_judge_if_due();
@@ -313,8 +313,8 @@ impl Run {
     }
 
     /// Calls `observer` for each request that finishes from now on.
-    pub fn set_observer(&mut self, observer: Observer) {
-        self.observer = Some(observer);
+    pub fn add_observer(&mut self, observer: Observer) {
+        self.observers.push(observer);
     }
 
     pub fn scenario(&self) -> &Scenario {
@@ -322,7 +322,7 @@ impl Run {
     }
 
     /// Gives the run a scenario with other words and views, without playing it again. The cluster,
-    /// the exercise and the requests of each step have to be the same.
+    /// the exercise and the requests of each step that has started have to be the same.
     pub fn reword(&mut self, scenario: Scenario) {
         self.record.scenario_id.clone_from(&scenario.id);
         for SimulatedCluster { cluster, .. } in &mut self.clusters {
@@ -851,17 +851,17 @@ impl Run {
             }
         }
 
-        // The observer hears of a wait only when the wait ends.
+        // An observer hears of a wait only when the wait ends.
         let is_done = !matches!(request, Request::Wait(_));
         self.issued.push(IssuedRequest { at, origin, request, outcomes });
         if is_done {
-            self.notify_observer(request_index);
+            self.notify_observers(request_index);
         }
         self.compare_clusters();
     }
 
-    fn notify_observer(&mut self, request_index: usize) {
-        if let Some(observer) = &mut self.observer {
+    fn notify_observers(&mut self, request_index: usize) {
+        for observer in &mut self.observers {
             observer(&self.issued[request_index], &self.clusters);
         }
     }
@@ -898,7 +898,7 @@ impl Run {
     fn close_wait(&mut self, outcomes: Vec<Option<ConsoleOutcome>>) {
         if let Some(ActiveWait { request_index, .. }) = self.active_wait.take() {
             self.issued[request_index].outcomes = outcomes;
-            self.notify_observer(request_index);
+            self.notify_observers(request_index);
         }
     }
 }

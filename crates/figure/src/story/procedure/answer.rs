@@ -110,7 +110,7 @@ impl RecordedAnswers {
         let label = |release| Text::from_fn(|lang| release_label_in(scenario, release, lang));
         let labels = compared.map(|releases| releases.map(label));
 
-        run.set_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
+        run.add_observer(Box::new(move |issued, clusters: &[SimulatedCluster]| {
             let RequestOrigin::Step { line, .. } = issued.origin else { return };
             let refusal = refusal_label(issued, clusters);
             // A command can take effect and still print an error, as TiUP does for a host that it
