@@ -63,6 +63,7 @@ pub use file::{
 pub use file_error::{FileError, MAX_FILE_BYTES};
 pub use link::{
     HandIn, course_from_link, course_to_link, file_from_link, file_to_link, normalize_student_name,
+    without_comments,
 };
 pub use link::{
     LinkError, MAX_CLUSTERS, MAX_LINK_CHARS, MAX_LINK_TEXT_BYTES, OpenedRun, QueryError,

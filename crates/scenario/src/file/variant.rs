@@ -96,7 +96,7 @@ fn selected_variant(text: &str) -> Result<Option<u32>, ParseError> {
     Ok(variant)
 }
 
-pub(super) fn is_comment(line: &str) -> bool {
+pub(crate) fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with('#')
 }
 

@@ -31,6 +31,7 @@ use sim::Millis;
 use crate::bilingual::Text;
 use crate::file::deal::DrillCluster;
 use crate::file::names::{gives_names, uses_names};
+use crate::file::variant::is_comment;
 use crate::file::{Releases, Scenario, has_omissions, is_sample};
 use crate::run::Run;
 use crate::run::record::{ClusterConfig, RecordedInput, RunInput, RunRecord};
@@ -226,7 +227,7 @@ impl OpenedRun {
     }
 }
 
-/// Encodes a scenario file as a link, verbatim, so that it keeps its `vary` lines.
+/// Encodes a scenario file as a link, as it is written, so that it keeps its `vary` lines.
 ///
 /// # Errors
 /// If the link could not be opened again.
@@ -279,9 +280,16 @@ fn encode_run_link(text: &str) -> String {
     compress_to_link(version, text)
 }
 
-/// Compresses and encodes `text`, and prefixes the version.
+/// A scenario, run or course file as a link holds it. Comments are the author's private notes, so
+/// they stay out. Their lines are left empty, and the others keep their numbers.
+pub fn without_comments(text: &str) -> String {
+    let lines = text.split('\n').map(|line| if is_comment(line) { "" } else { line });
+    lines.collect::<Vec<_>>().join("\n")
+}
+
+/// Compresses and encodes `text` without its comments, and prefixes the version.
 fn compress_to_link(version: u64, text: &str) -> String {
-    let packed = compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL);
+    let packed = compress_to_vec_zlib(without_comments(text).as_bytes(), COMPRESSION_LEVEL);
     format!("v{version}.{}", URL_SAFE_NO_PAD.encode(packed))
 }
 

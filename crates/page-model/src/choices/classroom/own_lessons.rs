@@ -212,7 +212,7 @@ impl OwnLessons {
 
     /// Adds a file unless an item has this text already, and returns the item's ID.
     pub(super) fn add(&mut self, text: String) -> String {
-        if let Some(known) = self.items.iter().find(|item| is_same_text(&item.text, &text)) {
+        if let Some(known) = self.items.iter().find(|item| is_copy_of(&text, &item.text)) {
             return known.id.clone();
         }
         let id = if Course::is_file(&text) { self.new_course_id() } else { self.new_lesson_id() };
@@ -372,7 +372,9 @@ fn storage_key(id: &str) -> String {
     format!("{KEY_PREFIX}{id}")
 }
 
-/// Whether two files differ at most in their line endings.
-pub(super) fn is_same_text(left: &str, right: &str) -> bool {
-    left.trim_end().lines().eq(right.trim_end().lines())
+/// Whether `copy` has nothing that the `own` file lacks. It may have other line endings, and one
+/// that has travelled in a link has no comments.
+pub(super) fn is_copy_of(copy: &str, own: &str) -> bool {
+    let is_same = |text: &str| text.trim_end().lines().eq(copy.trim_end().lines());
+    is_same(own) || is_same(&scenario::without_comments(own))
 }

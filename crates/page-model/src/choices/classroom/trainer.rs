@@ -11,7 +11,7 @@ use text::{Lang, text};
 
 use super::answers::{CellPosition, CollectedAnswers, ReplayBudget};
 use super::class_settings::{ClassSettings, parse_pass_mark};
-use super::own_lessons::{OwnLessons, is_same_text};
+use super::own_lessons::{OwnLessons, is_copy_of};
 use super::{Classroom, CoursePage};
 use crate::choices::file::FileText;
 use crate::messages::{Effect, Update};
@@ -368,7 +368,7 @@ pub fn newer_text<'a>(lesson: &Lesson, own_lessons: &'a OwnLessons) -> Option<&'
 
     // If several own lessons have this ID, it is unknown which of them the copy was made from.
     match versions.as_slice() {
-        [only] if !lesson.is_built_in() && !is_same_text(only, lesson.source()) => Some(only),
+        [only] if !lesson.is_built_in() && !is_copy_of(lesson.source(), only) => Some(only),
         _ => None,
     }
 }

@@ -6,7 +6,7 @@ use scenario::{OpenedRun, Request, Run, RunInput, SavedRun, Text, library};
 use view::Lang;
 
 use super::{EditorMsg, StoryEditor};
-use crate::choices::classroom::own_lessons::{OwnLessons, is_same_text, missing_item_error};
+use crate::choices::classroom::own_lessons::{OwnLessons, is_copy_of, missing_item_error};
 use crate::choices::classroom::{Classroom, CoursePage};
 use crate::choices::file::FileText;
 use crate::messages::Update;
@@ -76,7 +76,7 @@ impl StoryEditor {
 
         // Storing the draft replaces an old form. If that differs from the text, both are kept.
         if let Some(form_text) = lesson_from_old_form(&item.form)
-            && !is_same_text(&form_text, &item.text)
+            && !is_copy_of(&form_text, &item.text)
         {
             let mut copy = StoryDraft::from_text(&form_text, lang);
             copy.set_id(&own_lessons.new_lesson_id());
