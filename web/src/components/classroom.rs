@@ -99,10 +99,14 @@ fn dropdown<T: Clone + Debug + PartialEq + 'static>(
     chosen: &T,
     on_choose: Callback<T>,
 ) -> Html {
+    // A browser ignores `selected` on an option that stays while the one that the user has picked
+    // goes. So the keys change with the list too, and Yew creates the options anew.
+    let count = choices.len();
     let options = choices.iter().enumerate().map(|(index, (choice, name))| {
         let selected = choice == chosen;
+        let key = format!("{choice:?} {selected} {count}");
         html! {
-            <option key={format!("{choice:?} {selected}")} value={index.to_string()} {selected}>
+            <option {key} value={index.to_string()} {selected}>
                 { name.clone() }
             </option>
         }

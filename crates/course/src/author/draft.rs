@@ -1,10 +1,11 @@
 //! [`StoryDraft`]: the text of a story, and the edits that the form makes to it.
 
-use scenario::story::SceneSpec;
+use scenario::story::{SceneSpec, StoryLayout};
 use scenario::{Releases, Scenario};
 use sim::Release;
 use text::Lang;
 
+use super::prose::ProseId;
 use super::renumber::{with_fixed_stores, with_varied_stores};
 use super::section::{Section, join_prose, keyword, language_word};
 use super::step::{DraftStep, StepResult};
@@ -12,10 +13,21 @@ use super::step::{DraftStep, StepResult};
 /// The most steps that the form shows. A longer story is edited as text.
 pub const MAX_FORM_STEPS: usize = 50;
 
+/// A section of a draft.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SectionId {
+    Head,
+    Step(usize),
+    /// The section with this index among those after the steps.
+    Tail(usize),
+}
+
 /// A field of the form. Those of a step have the step's index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DraftField {
     Title,
+    /// The ID, which names the story's files and its page.
+    Address,
     /// The sentence below the story's title, which readers see before the first step.
     Opening,
     StepTitle(usize),
@@ -31,6 +43,10 @@ pub enum DraftField {
     Hints,
     /// The commands that solve the task.
     Solution,
+    /// Any other text, or a translation.
+    Prose(ProseId),
+    /// The commands or conditions of the section with this index after the steps.
+    ClosingScript(usize),
 }
 
 /// A scenario file that is being written. It may have any text, also one that does not parse.
@@ -43,6 +59,7 @@ pub struct StoryDraft {
     pub(super) tail: Vec<Section>,
     /// The language whose texts the form edits.
     pub(super) lang: Lang,
+    pub(super) id_follows_title: bool,
     /// Whether the text gets a generated `vary` line, which gives each student other store IDs. The
     /// sections always have the author's IDs.
     pub varies: bool,
@@ -68,7 +85,7 @@ impl StoryDraft {
             second_words.any(|word| word == Some(language_word(*lang)))
         };
         let lang = [preferred, Lang::En, Lang::Zh].into_iter().find(is_used).unwrap_or(preferred);
-        StoryDraft { head, steps, tail: sections.collect(), lang, varies }
+        StoryDraft { head, steps, tail: sections.collect(), lang, id_follows_title: false, varies }
     }
 
     /// The draft after the author has changed its text. Words and views that are still the same go
@@ -77,6 +94,9 @@ impl StoryDraft {
     pub fn with_text(&self, text: &str) -> StoryDraft {
         let mut draft = StoryDraft::from_text(text, self.lang);
         let lang = draft.lang;
+        draft.id_follows_title = self.id_follows_title && draft.id() == self.id();
+        draft.track_translations_outside_steps(self);
+
         let has_same_steps = draft.steps.len() == self.steps.len();
         let look = |step: &DraftStep| {
             step.section.find("look").map(|index| step.section.lines[index].clone())
@@ -91,6 +111,7 @@ impl StoryDraft {
                 continue;
             };
 
+            step.section.track_translations(&old.section, lang);
             let keeps_title = by_title.is_some();
             let keeps_sentence = old.sentence(lang) == step.sentence(lang);
             step.follows_title = old.follows_title && keeps_title;
@@ -103,12 +124,57 @@ impl StoryDraft {
         draft
     }
 
+    /// Marks the translations in the head and the tail that an edit of `before` has outdated.
+    fn track_translations_outside_steps(&mut self, before: &StoryDraft) {
+        self.head.track_translations(&before.head, self.lang);
+
+        // A section is recognized by its first line, and by its place among those with that line.
+        let mut old_sections: Vec<&Section> = before.tail.iter().collect();
+        for section in &mut self.tail {
+            let position = old_sections.iter().position(|old| old.lines[0] == section.lines[0]);
+            if let Some(position) = position {
+                section.track_translations(old_sections.remove(position), self.lang);
+            }
+        }
+    }
+
+    /// All sections, in the order of the text.
+    pub(super) fn sections(&self) -> impl Iterator<Item = &Section> {
+        let steps = self.steps.iter().map(|step| &step.section);
+        [&self.head].into_iter().chain(steps).chain(&self.tail)
+    }
+
+    pub(super) fn sections_mut(&mut self) -> impl Iterator<Item = &mut Section> {
+        let steps = self.steps.iter_mut().map(|step| &mut step.section);
+        [&mut self.head].into_iter().chain(steps).chain(&mut self.tail)
+    }
+
+    /// The IDs of all sections, in the order of the text.
+    pub fn section_ids(&self) -> impl Iterator<Item = SectionId> + use<> {
+        let steps = (0..self.steps.len()).map(SectionId::Step);
+        [SectionId::Head].into_iter().chain(steps).chain((0..self.tail.len()).map(SectionId::Tail))
+    }
+
+    pub(super) fn section_at(&self, id: SectionId) -> Option<&Section> {
+        match id {
+            SectionId::Head => Some(&self.head),
+            SectionId::Step(index) => self.steps.get(index).map(|step| &step.section),
+            SectionId::Tail(index) => self.tail.get(index),
+        }
+    }
+
+    pub(super) fn section_at_mut(&mut self, id: SectionId) -> Option<&mut Section> {
+        match id {
+            SectionId::Head => Some(&mut self.head),
+            SectionId::Step(index) => self.steps.get_mut(index).map(|step| &mut step.section),
+            SectionId::Tail(index) => self.tail.get_mut(index),
+        }
+    }
+
     /// The scenario file.
     pub fn to_text(&self) -> String {
-        let steps = self.steps.iter().map(|step| &step.section);
-        let sections = [&self.head].into_iter().chain(steps).chain(&self.tail);
         let lines: Vec<&str> =
-            sections.flat_map(|section| &section.lines).map(String::as_str).collect();
+            self.sections().flat_map(|section| &section.lines).map(String::as_str).collect();
         let text = lines.join("\n");
         if self.varies { with_varied_stores(&text) } else { text }
     }
@@ -141,17 +207,22 @@ impl StoryDraft {
         if self.is_setup(0) { index } else { index + 1 }
     }
 
-    /// The index of the step that has this line of the text, counted from 1.
-    pub fn step_at_line(&self, line_number: usize) -> Option<usize> {
+    /// The section that has this line of the text, counted from 1.
+    pub fn section_at_line(&self, line_number: usize) -> SectionId {
+        self.locate_line(line_number).0
+    }
+
+    /// Like [`StoryDraft::section_at_line`], with the line's index in a section after the head.
+    pub(super) fn locate_line(&self, line_number: usize) -> (SectionId, usize) {
         // The head of the text has one more line if the stores vary.
-        let mut end = self.head.lines.len() + usize::from(self.varies);
-        if line_number <= end {
-            return None;
+        let mut index = line_number.saturating_sub(1 + usize::from(self.varies));
+        for (id, section) in self.section_ids().zip(self.sections()) {
+            if index < section.lines.len() {
+                return (id, index);
+            }
+            index -= section.lines.len();
         }
-        self.steps.iter().position(|step| {
-            end += step.section.lines.len();
-            line_number <= end
-        })
+        (SectionId::Head, self.head.lines.len())
     }
 
     /// The content of a field. It is empty if the draft has no such step, or no task.
@@ -162,6 +233,7 @@ impl StoryDraft {
             DraftField::Title => {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "title", lang), lang))
             }
+            DraftField::Address => Some(self.id().to_owned()),
             DraftField::Opening => {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "opening", lang), lang))
             }
@@ -175,19 +247,40 @@ impl StoryDraft {
             DraftField::Task => self.task_title(),
             DraftField::Hints => self.hints(),
             DraftField::Solution => self.solution().map(|script| script.join("\n")),
+            DraftField::Prose(ProseId { section, name, lang }) => {
+                self.section_at(section).map(|section| section.named_prose(name, lang))
+            }
+            DraftField::ClosingScript(index) => {
+                self.tail.get(index).map(|section| section.script().join("\n"))
+            }
         };
         value.unwrap_or_default()
     }
 
     /// Changes a field. An emptied title or sentence follows its step again.
     pub fn set_field(&mut self, field: DraftField, value: &str) {
+        let before = self.clone();
+        self.write_field(field, value);
+
+        self.track_translations_outside_steps(&before);
+        for (step, old) in self.steps.iter_mut().zip(&before.steps) {
+            step.section.track_translations(&old.section, self.lang);
+        }
+    }
+
+    fn write_field(&mut self, field: DraftField, value: &str) {
         let lang = self.lang;
         let lines: Vec<String> = value.lines().map(str::to_owned).collect();
         let is_empty = value.trim().is_empty();
         match field {
             DraftField::Title => {
-                self.head.set_prose(self.head.all_lines(), "title", lang, &[value])
+                self.head.set_prose(self.head.all_lines(), "title", lang, &[value]);
+                // Students' answers name a lesson by its ID, so a new title must not change that.
+                if self.id_follows_title && !self.has_task() {
+                    self.name_after_title();
+                }
             }
+            DraftField::Address => self.choose_id(value),
             DraftField::Opening => {
                 self.head.set_prose(self.head.all_lines(), "opening", lang, &[value]);
             }
@@ -218,11 +311,21 @@ impl StoryDraft {
             DraftField::Task => self.set_task_title(value),
             DraftField::Hints => self.set_hints(value),
             DraftField::Solution => self.set_solution(&lines),
+            DraftField::Prose(id) => {
+                if let Some(section) = self.section_at_mut(id.section) {
+                    section.set_named_prose(id.name, id.lang, value);
+                }
+            }
+            DraftField::ClosingScript(index) => {
+                if let Some(section) = self.tail.get_mut(index) {
+                    section.set_script(&lines);
+                }
+            }
         }
     }
 
     /// The IDs on the head's `store` lines, as they are written.
-    fn initial_stores(&self) -> Vec<&str> {
+    pub(super) fn initial_stores(&self) -> Vec<&str> {
         let store_lines = self.head.lines.iter().filter(|line| keyword(line) == "store");
         store_lines.filter_map(|line| line.split_whitespace().nth(1)).collect()
     }
@@ -255,8 +358,16 @@ impl StoryDraft {
         }
     }
 
-    pub fn set_id(&mut self, id: &str) {
-        self.set_setting("scenario", Some(id));
+    pub fn layout(&self) -> StoryLayout {
+        if self.head.find("layout").is_some() { StoryLayout::Talk } else { StoryLayout::Automatic }
+    }
+
+    pub fn set_layout(&mut self, layout: StoryLayout) {
+        let value = match layout {
+            StoryLayout::Automatic => None,
+            StoryLayout::Talk => Some("talk"),
+        };
+        self.set_setting("layout", value);
     }
 
     /// The releases on the head's `releases` line, if they exist.
@@ -293,7 +404,7 @@ impl StoryDraft {
         self.renumber_references(|old| if old < index { old } else { old + 1 });
     }
 
-    /// Deletes a step, and the causes that it shows.
+    /// Deletes a step, the causes that it shows, and the dial's picture of it.
     pub fn delete_step(&mut self, index: usize) {
         if index >= self.steps.len() {
             return;
@@ -301,6 +412,10 @@ impl StoryDraft {
         self.steps.remove(index);
         let cause_line = format!("cause {}", index + 1);
         self.tail.retain(|section| section.lines[0].trim() != cause_line);
+        let dial_line = format!("dial step {}", index + 1);
+        if self.head.lines.contains(&dial_line) {
+            self.head.lines.retain(|line| *line != dial_line && !line.starts_with("dial caption"));
+        }
         self.renumber_references(|old| if old <= index { old } else { old - 1 });
         if self.task_start().is_some_and(|start| start >= self.steps.len()) {
             self.write_task_start(None);
@@ -321,6 +436,13 @@ impl StoryDraft {
             _ => old,
         });
         self.write_task_start(task_start);
+    }
+
+    /// Whether [`StoryDraft::join_with_previous`] would delete words of the author's.
+    pub fn join_loses_words(&self, index: usize) -> bool {
+        let has_own_words =
+            |index: usize| self.steps.get(index).is_some_and(DraftStep::has_own_words);
+        index > 0 && has_own_words(index) && (self.is_setup(index - 1) || has_own_words(index - 1))
     }
 
     /// Appends the script of the step at `index` to the step before it. The joined step has the

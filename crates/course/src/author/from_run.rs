@@ -1,7 +1,9 @@
 //! Makes a draft of a run. Each action becomes a step, and the time between the actions becomes
-//! waits. `head` writes the cluster, and `script` the steps. Start at [`StoryDraft::from_run`].
+//! waits. `head` writes the cluster, `script` the steps, and `rounding` rounds their waits. Start
+//! at [`StoryDraft::from_run`].
 
 mod head;
+mod rounding;
 mod script;
 
 use scenario::story::SceneSpec;
@@ -11,7 +13,8 @@ use text::{Lang, text};
 
 use super::section::{Section, language_word};
 use super::{DraftStep, StoryDraft};
-use script::{RecordedStep, record_steps, with_whole_seconds};
+use rounding::{releases_differ, with_whole_seconds};
+use script::{RecordedStep, record_steps};
 
 /// The clusters of a run that its story is about.
 struct StoryClusters {
@@ -26,12 +29,20 @@ impl StoryDraft {
     /// The story of a run, and a notice if steps cannot express all of the run. Its steps have no
     /// words until they have been played: see [`StoryDraft::follow`].
     pub fn from_run(run: &Run, id: &str, lang: Lang) -> (StoryDraft, Option<Text>) {
-        let StoryClusters { clusters, releases, notice } = choose_clusters(run);
+        let StoryClusters { clusters, mut releases, notice } = choose_clusters(run);
+        let scenario = run.scenario();
+        let recorded = record_steps(run, &clusters);
+        // The playground simulates two releases even while it shows one. A scenario with a story
+        // of its own has chosen them.
+        if !scenario.has_story() && !releases_differ(&recorded, run, releases) {
+            releases = Releases::one(releases[0]);
+        }
+
         let head = head::write_head(run, id, releases, lang);
         let mut draft = StoryDraft::from_text(&head, lang);
+        draft.id_follows_title = true;
 
-        let scenario = run.scenario();
-        let recorded = with_whole_seconds(record_steps(run, &clusters), run, releases);
+        let recorded = with_whole_seconds(recorded, run, releases);
         // A story's own words hold only in its releases, and only until the visitor acts.
         let mut keeps_words = scenario.has_story() && releases == scenario.releases;
         for step in &recorded {
@@ -79,7 +90,7 @@ fn step_with_words(recorded: &RecordedStep, source: &Step, run: &Run, lang: Lang
     }
     lines.push(String::new());
 
-    let mut section = Section { lines };
+    let mut section = Section::from_lines(lines);
     section.set_script(&recorded.script(run.scenario()));
     DraftStep::from_section(section)
 }

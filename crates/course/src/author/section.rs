@@ -6,6 +6,8 @@ use std::ops::Range;
 use commands::words::is_invisible;
 use text::Lang;
 
+use super::prose::ProseName;
+
 /// The keywords that begin a section.
 const SECTION_KEYWORDS: [&str; 8] =
     ["step", "optional", "cause", "exercise", "solution", "mistake", "expect", "run"];
@@ -20,6 +22,8 @@ const OTHER_KEYWORDS: [&str; 15] = [
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Section {
     pub(super) lines: Vec<String>,
+    /// The texts that the author has changed since their translations were written.
+    pub(super) outdated_translations: Vec<ProseName>,
 }
 
 /// The first word of a line.
@@ -35,6 +39,21 @@ pub(super) fn language_word(lang: Lang) -> &'static str {
     }
 }
 
+/// Whether a line is neither empty nor a comment.
+pub(super) fn is_content(line: &str) -> bool {
+    !line.trim().is_empty() && !line.trim_start().starts_with('#')
+}
+
+/// The line with a text; `None` if that is empty. The line has its keyword, so that no text can
+/// become a command.
+pub(super) fn prose_line(word: &str, lang: Lang, text: &str) -> Option<String> {
+    let text = text.replace(is_forbidden_in_prose, " ");
+    if text.trim().is_empty() {
+        return None;
+    }
+    Some(format!("{word} {} {}", language_word(lang), text.trim()))
+}
+
 /// Whether a line below a step's keyword is part of the script. An indented comment is.
 fn is_script(line: &str) -> bool {
     !line.trim().is_empty() && !line.starts_with('#') && !OTHER_KEYWORDS.contains(&keyword(line))
@@ -43,7 +62,11 @@ fn is_script(line: &str) -> bool {
 impl Section {
     /// A section with only its first line, and the empty line that ends it.
     pub(super) fn new(first_line: &str) -> Section {
-        Section { lines: vec![first_line.to_owned(), String::new()] }
+        Section::from_lines(vec![first_line.to_owned(), String::new()])
+    }
+
+    pub(super) fn from_lines(lines: Vec<String>) -> Section {
+        Section { lines, outdated_translations: Vec::new() }
     }
 
     /// Divides any text into sections. The first is the head, which may have no lines.
@@ -93,8 +116,7 @@ impl Section {
         self.find_prose(range, word, lang).into_iter().map(|(_, text)| text).collect()
     }
 
-    /// Replaces the `word` lines in this language within `range` by one for each of `texts`. Each
-    /// line gets the keyword, so that no text can become a command.
+    /// Replaces the `word` lines in this language within `range` by one for each of `texts`.
     pub(super) fn set_prose(
         &mut self,
         range: Range<usize>,
@@ -111,10 +133,7 @@ impl Section {
         let preceding = range.clone().rfind(precedes).unwrap_or(range.start);
         let position = old_indices.first().copied().unwrap_or((preceding + 1).min(range.end));
 
-        let texts = texts.iter().map(|text| text.replace(is_forbidden_in_prose, " "));
-        let new_lines = texts
-            .filter(|text| !text.trim().is_empty())
-            .map(|text| format!("{word} {} {}", language_word(lang), text.trim()));
+        let new_lines = texts.iter().filter_map(|text| prose_line(word, lang, text));
         self.replace_lines(&old_indices, position, new_lines.collect());
     }
 
@@ -145,7 +164,12 @@ impl Section {
     }
 
     /// Removes the lines at `old_indices`, none of which is before `position`, and inserts there.
-    fn replace_lines(&mut self, old_indices: &[usize], position: usize, new_lines: Vec<String>) {
+    pub(super) fn replace_lines(
+        &mut self,
+        old_indices: &[usize],
+        position: usize,
+        new_lines: Vec<String>,
+    ) {
         for index in old_indices.iter().rev() {
             self.lines.remove(*index);
         }

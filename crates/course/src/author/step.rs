@@ -6,6 +6,7 @@ use std::ops::Range;
 use scenario::story::SceneSpec;
 use text::Lang;
 
+use super::prose::parse_prose;
 use super::section::{Section, join_prose, keyword};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -28,8 +29,6 @@ pub struct StepResult {
     pub look: SceneSpec,
     /// See [`super::describe_outcome`].
     pub outcome: String,
-    /// A message for each refused command, and for each part of the view that does not exist.
-    pub problems: Vec<String>,
 }
 
 impl DraftStep {
@@ -165,10 +164,17 @@ impl DraftStep {
     }
 
     pub(super) fn has_own_words(&self) -> bool {
-        let has_line = |word| self.section.find(word).is_some();
-        (has_line("title") && !self.follows_title)
-            || (has_line("say") && !self.follows_sentence)
-            || has_line("text")
+        self.section.find("text").is_some() || self.has_own_captions()
+    }
+
+    /// Whether the author has written any words other than the step's `text`.
+    pub(super) fn has_own_captions(&self) -> bool {
+        let mut prose = self.section.lines.iter().filter_map(|line| parse_prose(line));
+        prose.any(|(word, ..)| match word {
+            "title" => !self.follows_title,
+            "say" => !self.follows_sentence,
+            _ => word != "text",
+        })
     }
 
     /// The outcome that the author's own words were written for, if the step now has another.

@@ -14,6 +14,21 @@ fn unconditional_lines(exercise: &Section) -> Range<usize> {
     0..exercise.find("when").unwrap_or(exercise.lines.len())
 }
 
+/// Divides a script before each command that follows a wait.
+fn split_into_steps(script: &[String]) -> impl Iterator<Item = &[String]> {
+    script
+        .chunk_by(|line, next| keyword(line) != "wait" || matches!(keyword(next), "wait" | "check"))
+}
+
+/// The range of a goal's line and of its wording.
+fn lines_of_goal(exercise: &Section, goal: &str) -> Option<Range<usize>> {
+    let is_goal = |line: &String| line.split_whitespace().eq(goal.split_whitespace());
+    let index = exercise.lines.iter().position(is_goal)?;
+    let following = exercise.lines[index + 1..].iter();
+    let wording_count = following.take_while(|line| keyword(line) == "say").count();
+    Some(index..index + 1 + wording_count)
+}
+
 impl StoryDraft {
     fn section(&self, word: &str) -> Option<&Section> {
         self.tail.iter().find(|section| section.keyword() == word)
@@ -38,11 +53,35 @@ impl StoryDraft {
         self.set_task_title(&self.field(DraftField::Title));
     }
 
-    /// Removes the task with its solutions and mistakes.
+    /// Whether [`StoryDraft::remove_task`] would make steps of the solution. The solution of a task
+    /// that begins before the story's end does not continue the story.
+    pub fn solution_continues_story(&self) -> bool {
+        self.task_start().is_none() && self.solution().is_some_and(|script| !script.is_empty())
+    }
+
+    /// Removes the task with its solutions and mistakes. A first solution that continues the story
+    /// becomes its last steps.
     pub fn remove_task(&mut self) {
+        if self.solution_continues_story()
+            && let Some(solution) = self.section("solution").cloned()
+        {
+            let first = self.steps.len();
+            for script in split_into_steps(&solution.script()) {
+                self.insert_step(self.steps.len(), script);
+            }
+            let texts = solution.lines.into_iter().filter(|line| keyword(line) == "text");
+            self.steps[first].section.lines.splice(1..1, texts);
+        }
         self.tail
             .retain(|section| !["exercise", "solution", "mistake"].contains(&section.keyword()));
         self.varies = false;
+    }
+
+    /// Whether [`StoryDraft::set_task_start`] would delete words of the author's.
+    pub fn task_start_loses_words(&self, start: Option<usize>) -> bool {
+        (start.unwrap_or(usize::MAX)..self.steps.len()).any(|index| {
+            self.steps[index].has_own_captions() || !self.causes_of_step(index).is_empty()
+        })
     }
 
     /// The index of the step at which the student takes over; `None` if that is after the story.
@@ -123,15 +162,18 @@ impl StoryDraft {
         }
     }
 
+    /// Whether the task has this goal, in words of the author's.
+    pub fn has_worded_goal(&self, goal: &str) -> bool {
+        let lines = self.section("exercise").and_then(|exercise| lines_of_goal(exercise, goal));
+        lines.is_some_and(|lines| lines.len() > 1)
+    }
+
     /// Adds a goal, given as a line of a scenario file, or removes it with its wording.
     pub fn toggle_goal(&mut self, goal: &str) {
         let Some(exercise) = self.section_mut("exercise") else { return };
-        let is_goal = |line: &String| line.split_whitespace().eq(goal.split_whitespace());
-        match exercise.lines.iter().position(is_goal) {
-            Some(index) => {
-                let following = exercise.lines[index + 1..].iter();
-                let wording_count = following.take_while(|line| keyword(line) == "say").count();
-                exercise.lines.drain(index..=index + wording_count);
+        match lines_of_goal(exercise, goal) {
+            Some(lines) => {
+                exercise.lines.drain(lines);
             }
             None => exercise.lines.insert(exercise.content_end(), format!("    {goal}")),
         }

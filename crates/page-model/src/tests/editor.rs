@@ -1,6 +1,6 @@
 //! The story editor, and the story that its link tells.
 
-use course::author::DraftField;
+use course::author::{DraftField, SectionId};
 use scenario::{SavedRun, Scenario};
 use view::picture::ClickTarget;
 use view::scene::ZoomLevel;
@@ -10,15 +10,16 @@ use super::guide::watch;
 use super::tab::MemoryArea;
 use super::tour::{BROKEN, WHOLE, at_the_contrast, click, filled_label, large_values, open_link};
 use super::*;
-use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg, StorySource};
+use crate::choices::classroom::editor::{Acceptance, Edit, EditorMsg, OutputMsg, StorySource};
 use crate::choices::tour::TourMsg;
 use crate::choices::viewing::ViewMsg;
 use crate::runs::storage::StorageArea;
 
-const OUTAGE: &str = "stop store 1; wait 40s; stop store 2; wait 40s; start store 1,2; wait 1m";
+pub(super) const OUTAGE: &str =
+    "stop store 1; wait 40s; stop store 2; wait 40s; start store 1,2; wait 1m";
 
 /// A run on the playground's cluster. A line that begins with `a:` goes to the first cluster only.
-fn playground_run(lines: &str) -> SavedRun {
+pub(super) fn playground_run(lines: &str) -> SavedRun {
     let saved = SavedRun::at_start(library::load(library::PLAYGROUND).expect("it is built in"));
     let mut run = Run::replay(saved.scenario.clone(), &saved.record).expect("it is its record");
     for line in lines.split("; ") {
@@ -32,27 +33,27 @@ fn playground_run(lines: &str) -> SavedRun {
     SavedRun { record: run.record().clone(), ..saved }
 }
 
-fn editor_for(run: &SavedRun) -> CourseTab {
+pub(super) fn editor_for(run: &SavedRun) -> CourseTab {
     CourseTab::new(&MemoryArea::default(), &format!("?page=write#{}", run.to_link()))
 }
 
-fn editor_for_file(text: &str) -> CourseTab {
+pub(super) fn editor_for_file(text: &str) -> CourseTab {
     let mut tab = CourseTab::new(&MemoryArea::default(), "?page=write");
     tab.send(EditorMsg::Open(StorySource::File(Ok(text.to_owned()))));
     tab
 }
 
-fn set(tab: &mut CourseTab, field: DraftField, value: &str) {
+pub(super) fn set(tab: &mut CourseTab, field: DraftField, value: &str) {
     tab.send(EditorMsg::SetField(field, value.to_owned()));
     tab.send(EditorMsg::EndTyping);
 }
 
-fn story(tab: &CourseTab) -> Rc<Scenario> {
+pub(super) fn story(tab: &CourseTab) -> Rc<Scenario> {
     let editor = tab.editor();
     editor.parsed.as_ref().unwrap_or_else(|_| panic!("{}", editor.text)).scenario.clone()
 }
 
-fn scripts(tab: &CourseTab) -> Vec<String> {
+pub(super) fn scripts(tab: &CourseTab) -> Vec<String> {
     let script = |step: &scenario::Step| {
         step.lines.iter().map(|line| line.written.as_str()).collect::<Vec<_>>().join("; ")
     };
@@ -78,11 +79,11 @@ fn each_action_becomes_a_step_with_the_narrators_words_and_a_view_of_it() {
     assert!(step.has_title() && !step.scenes[0].sentence.is_empty(), "{}", tab.editor().text);
     assert_eq!(tab.model.shown.narration().headline, step.title.en);
     assert!(tab.editor().text.contains("region 10 before shop.orders"), "the cluster is short");
-    assert_eq!((story(&tab).releases.len(), &tab.editor().notice), (2, &None));
+    assert_eq!((story(&tab).releases.names(), &tab.editor().notice), (vec!["8.5.2"], &None));
 }
 
 #[test]
-fn a_wait_is_rounded_unless_an_outcome_depends_on_it() {
+fn a_wait_is_rounded_in_the_direction_that_keeps_every_outcome() {
     let saved = playground_run("stop store 1; wait until disconnected 1");
     let run = Run::replay(saved.scenario, &saved.record).expect("it is its record");
     let wait_ms = run.now().since(run.issued().last().expect("it has waited").at);
@@ -91,7 +92,9 @@ fn a_wait_is_rounded_unless_an_outcome_depends_on_it() {
     let tab =
         editor_for(&playground_run(&format!("stop store 1; wait {wait_ms}ms; heal; wait 60500ms")));
 
-    assert_eq!(scripts(&tab), [format!("stop store 1; wait {wait_ms}ms"), "heal; wait 1m".into()]);
+    // A shorter wait would end before PD notices the store.
+    let rounded_up = format!("stop store 1; wait {}s", wait_ms.div_ceil(1_000));
+    assert_eq!(scripts(&tab), [rounded_up, "heal; wait 1m".into()]);
 }
 
 #[test]
@@ -139,11 +142,12 @@ fn untouched_words_follow_an_edit_and_own_words_get_a_note_that_survives_a_reloa
 fn a_step_says_that_its_command_is_refused_or_does_not_parse() {
     let mut tab = editor_for(&playground_run(OUTAGE));
     set(&mut tab, DraftField::Commands(2), "stop store 77");
-    assert!(tab.editor().results[2].problems[0].contains("`stop store 77` is refused"));
+    let note = tab.editor().notes(Lang::En).remove(0);
+    assert!(note.section == SectionId::Step(2) && note.message.contains("`stop store 77` fails"));
 
     set(&mut tab, DraftField::Wait(2), "soon");
     let editor = tab.editor();
-    assert_eq!(editor.draft.step_at_line(editor.problems(Lang::En)[0].0), Some(2));
+    assert_eq!(editor.notes(Lang::En)[0].section, SectionId::Step(2));
     assert_eq!(tab.reloaded().editor().text, editor.text);
 }
 
@@ -223,11 +227,11 @@ fn a_library_story_opens_as_a_copy_that_keeps_what_the_form_does_not_show() {
     let saved = SavedRun::at_start(library::load("pd-10350").expect("it is in the library"));
     let mut tab = editor_for(&saved);
     let id = story(&tab).id.clone();
-    assert!(id.starts_with("story-") && !tab.editor().shows_text());
+    assert!(id != "pd-10350" && !tab.editor().shows_text());
     assert_eq!(tab.editor().text, source.replace("scenario pd-10350", &format!("scenario {id}")));
     // One of its releases refuses a command, which is the point of the story.
-    let results = &tab.editor().results;
-    assert!(results.len() > 2 && results.iter().all(|result| result.problems.is_empty()));
+    assert_eq!(tab.editor().notes(Lang::En), []);
+    assert_eq!(tab.editor().acceptance(), Acceptance::Accepted);
 
     tab.send(EditorMsg::Select(0));
     tab.send(Edit::InsertStep(Vec::new()));

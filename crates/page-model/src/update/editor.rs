@@ -1,10 +1,12 @@
 //! Plays the story in the editor, and turns what the author does in the picture into edits.
 //!
-//! After an edit, two runs play behind the screen, in the slices of the animation frames. The first
-//! ends with the selected step, and then takes the place of the run in the picture. The second is
-//! the [`Rehearsal`], which plays all steps for their words and outcomes. An edit of words alone
-//! starts neither. Start at [`Model::sync_editor`].
+//! After an edit, the story plays behind the screen, in the slices of the animation frames. First it
+//! plays only up to the selected step, for the picture: see [`PictureRuns`]. Then the [`Rehearsal`]
+//! plays all steps for their words and outcomes, and at last the editor's review judges them. An
+//! edit of words alone starts none of these. Start at [`Model::sync_editor`].
 
+mod picture_runs;
+mod play_inputs;
 mod rehearsal;
 
 use std::rc::Rc;
@@ -20,15 +22,13 @@ use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg, StoryEditor}
 use crate::messages::{Effect, Update};
 use crate::runs::clock::PlayMode;
 use crate::runs::session::{AfterReplay, Session};
-use rehearsal::{PlayInputs, Rehearsal, RehearsalPlan};
+use picture_runs::{PictureProgress, PictureRuns};
+use rehearsal::{Rehearsal, RehearsalPlan};
 
 /// The runs that the editor has played, or is playing.
 #[derive(Default)]
 pub(crate) struct EditorRuns {
-    /// The steps up to the selected one, as the picture shows them or is about to.
-    picture_inputs: Option<PlayInputs>,
-    /// The run for the picture, until it has reached the end of the selected step.
-    next_picture: Option<Session>,
+    pictures: PictureRuns,
     /// The plan of the rehearsal that the editor's results come from.
     plan: Option<RehearsalPlan>,
     /// `None` once it has ended.
@@ -36,8 +36,8 @@ pub(crate) struct EditorRuns {
 }
 
 impl EditorRuns {
-    pub(crate) fn is_playing(&self) -> bool {
-        self.next_picture.is_some() || self.rehearsal.is_some()
+    pub(crate) fn advance_timer(&mut self, elapsed_ms: f64) {
+        self.pictures.advance_timer(elapsed_ms);
     }
 }
 
@@ -65,10 +65,21 @@ fn without_task(scenario: &Scenario) -> Scenario {
 impl Model {
     /// Whether the editor's picture still shows an earlier text or another step.
     pub fn is_editor_picture_outdated(&self) -> bool {
-        self.editor_runs.next_picture.is_some()
+        self.editor_runs.pictures.is_picture_outdated()
+    }
+
+    /// Whether the editor has anything left to play.
+    pub(super) fn is_editor_playing(&self) -> bool {
+        let Some(editor) = self.choices.classroom.editor() else { return false };
+        let EditorRuns { pictures, rehearsal, .. } = &self.editor_runs;
+        pictures.has_work() || rehearsal.is_some() || editor.needs_review()
     }
 
     pub(super) fn handle_editor(&mut self, msg: EditorMsg) -> Update {
+        if matches!(msg, EditorMsg::SetField(..) | EditorMsg::Input(_)) {
+            self.editor_runs.pictures.note_keystroke();
+        }
+
         let needs_posters =
             matches!(msg, EditorMsg::Output(OutputMsg::OpenMenu | OutputMsg::KeepNames(_)));
         let update = self.choices.classroom.handle_editor(msg, self.choices.lang);
@@ -122,7 +133,7 @@ impl Model {
     fn adopt_view(&mut self) {
         let Some(editor) = self.choices.classroom.editor() else { return };
         let has_chosen = self.choices.viewing.overrides != SceneOverrides::default();
-        let shows_selected = editor.parsed.is_ok() && self.editor_runs.next_picture.is_none();
+        let shows_selected = editor.parsed.is_ok() && !self.is_editor_picture_outdated();
         // The setup has no view of its own, so there the choice only lasts for the moment.
         let is_before_story =
             editor.draft.steps().is_empty() || editor.draft.is_setup(editor.selected);
@@ -137,7 +148,6 @@ impl Model {
 
     /// Starts the runs that the last edit has made necessary.
     fn start_editor_runs(&mut self) {
-        let lang = self.choices.lang;
         let Some(editor) = self.choices.classroom.editor_mut() else { return };
         let runs = &mut self.editor_runs;
         // An editor that has just opened has to play even a story that the last one has played.
@@ -153,13 +163,9 @@ impl Model {
         };
 
         let story = without_task(&parsed.scenario);
-        let picture_inputs = PlayInputs::new(&story, editor.selected + 1);
-        if runs.picture_inputs.as_ref() != Some(&picture_inputs) {
-            runs.picture_inputs = Some(picture_inputs);
-            runs.next_picture = Some(start_session(story.clone()));
-        }
+        runs.pictures.request(&story, editor.selected + 1);
 
-        let plan = RehearsalPlan::new(&parsed.scenario, &editor.draft, lang);
+        let plan = RehearsalPlan::new(&parsed.scenario, &editor.draft);
         if runs.plan.as_ref() != Some(&plan) {
             runs.rehearsal = Some(Box::new(Rehearsal::new(story, plan.clone())));
             runs.plan = Some(plan);
@@ -174,7 +180,7 @@ impl Model {
             return;
         };
         let story = without_task(&parsed.scenario);
-        if self.editor_runs.next_picture.is_none() && story != *self.runs.current.scenario {
+        if !self.is_editor_picture_outdated() && story != *self.runs.current.scenario {
             self.runs.current.reword(story);
         }
     }
@@ -182,14 +188,25 @@ impl Model {
     /// Plays a slice of the editor's runs, the picture's first. Returns whether the animation frame
     /// should go on with them.
     pub(super) fn work_on_editor(&mut self) -> bool {
-        if self.editor_runs.next_picture.is_some() {
-            return self.work_on_picture();
+        match self.editor_runs.pictures.work_on_picture() {
+            Some(PictureProgress::Playing) => true,
+            Some(PictureProgress::WaitingForPause) => false,
+            Some(PictureProgress::Finished(session)) => {
+                self.show_editor_picture(*session);
+                // The frame ends here, so that the picture does not wait for the other runs.
+                false
+            }
+            None => self.editor_runs.pictures.work_on_spares() || self.work_on_whole_story(),
         }
-        let (Some(rehearsal), Some(editor)) =
-            (&mut self.editor_runs.rehearsal, self.choices.classroom.editor_mut())
-        else {
-            self.editor_runs.rehearsal = None;
-            return false;
+    }
+
+    /// Plays a slice of the rehearsal, or after its end of the review.
+    fn work_on_whole_story(&mut self) -> bool {
+        let Some(editor) = self.choices.classroom.editor_mut() else { return false };
+        let Some(rehearsal) = &mut self.editor_runs.rehearsal else {
+            editor.work_on_review();
+            self.needs_redraw |= !editor.needs_review();
+            return editor.needs_review();
         };
 
         if !rehearsal.is_over() {
@@ -205,34 +222,6 @@ impl Model {
             editor.offer_goals(OfferedGoals::from_lesson(&parsed.scenario));
         }
         self.needs_redraw = true;
-        false
-    }
-
-    fn work_on_picture(&mut self) -> bool {
-        let EditorRuns { next_picture, picture_inputs, .. } = &mut self.editor_runs;
-        let Some(session) = next_picture else { return false };
-        let step_count = picture_inputs.as_ref().map_or(0, PlayInputs::step_count);
-        let next_step = session.run().next_step().filter(|step| *step < step_count);
-        if is_script_playing(session) {
-            // Only the selected step needs views, because the editor has no timeline.
-            if next_step.is_some() {
-                session.skip_slice();
-            } else {
-                session.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
-            }
-            return true;
-        }
-        // The view of the moment at which a step ends decides which clusters it shows.
-        session.capture();
-        if let Some(step) = next_step {
-            session.perform(RunInput::StartStep(step));
-            return true;
-        }
-
-        if let Some(session) = next_picture.take() {
-            self.show_editor_picture(session);
-        }
-        // The frame ends here, so that the picture does not wait for the rehearsal.
         false
     }
 

@@ -29,7 +29,7 @@ impl Model {
         self.runs.current.is_replaying()
             || self.is_replaying_past()
             || self.is_renamed_page_loading()
-            || self.editor_runs.is_playing()
+            || self.is_editor_playing()
     }
 
     pub fn wants_frames(&self) -> bool {
@@ -78,6 +78,7 @@ impl Model {
     pub(super) fn begin_frame(&mut self, elapsed_ms: f64) -> Update {
         self.runs.since_save_ms += elapsed_ms;
         self.runs.playback.advance_timers(elapsed_ms);
+        self.editor_runs.advance_timer(elapsed_ms);
         let now = self.runs.run().now();
         // Simulated time passes neither during a replay nor during a pause.
         if self.is_replaying() || !self.runs.playback.clock.is_playing() {
@@ -179,7 +180,7 @@ impl Model {
         if self.is_renamed_page_loading() {
             return self.work_on_renamed_page();
         }
-        if self.editor_runs.is_playing() {
+        if self.is_editor_playing() {
             return self.work_on_editor();
         }
         if self.runs.current.is_replaying() {

@@ -1,11 +1,15 @@
 //! The story editor's panel, beside the live picture. It has the story as a form or as the text of
-//! its scenario file. `steps` is the form, `task` its part for a lesson, `fields` their inputs, and
-//! `outputs` the ways to share the story. Start at [`editor_panel`].
+//! its scenario file. The form consists of `head`, `steps`, `texts` and, for a lesson, `task`.
+//! `fields` has their inputs, `notes` what is wrong with them, and `outputs` the ways to share the
+//! story. Start at [`editor_panel`].
 
 mod fields;
+mod head;
+mod notes;
 mod outputs;
 mod steps;
 mod task;
+mod texts;
 
 use course::author::MAX_FORM_STEPS;
 use text::text;
@@ -15,7 +19,7 @@ use super::{file_button, own_lessons};
 use crate::components::links::all_lessons_link;
 use crate::components::{send_on_event, with_inline_code};
 use crate::effects::{self, share as files};
-use fields::link_button;
+use fields::{Fields, link_button};
 use page_model::Model;
 use page_model::choices::classroom::editor::{
     CheckState, Edit, EditorMsg, StoryEditor, StorySource,
@@ -26,6 +30,8 @@ use page_model::messages::Msg;
 pub(crate) fn editor_panel(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let problems = editor.problems(lang);
+    let notes = editor.notes(lang);
+    let fields = Fields { editor, notes: &notes, lang, send };
     let class = classes!(
         "editor",
         editor.shows_text().then_some("as-text"),
@@ -43,7 +49,7 @@ pub(crate) fn editor_panel(model: &Model, editor: &StoryEditor, send: &Callback<
                 if editor.shows_text() {
                     { text_view(model, editor, &problems, send) }
                 } else {
-                    { form_view(model, editor, send) }
+                    { form_view(model, fields) }
                 }
                 { task::lesson_outputs(model, editor, send) }
                 { other_drafts(model, send) }
@@ -52,7 +58,9 @@ pub(crate) fn editor_panel(model: &Model, editor: &StoryEditor, send: &Callback<
                 { own_lessons::warnings(model, send) }
                 <div class="editor-status" role="status" data-testid="editor-status">
                     { check_status(model, editor, &problems, send) }
+                    { notes::notes_summary(fields) }
                 </div>
+                { notes::question_box(fields) }
                 { outputs::story_outputs(model, editor, send) }
             </div>
         </aside>
@@ -74,23 +82,25 @@ pub(crate) fn acting_hint(model: &Model, editor: &StoryEditor) -> Html {
     html! { <p {class}>{ hint }</p> }
 }
 
-fn form_view(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
+fn form_view(model: &Model, fields: Fields<'_>) -> Html {
+    let Fields { editor, lang, send, .. } = fields;
     html! {
         <>
-            { steps::story_form(model, editor, send) }
+            { head::head_form(model, fields) }
+            { steps::step_list(fields) }
             <div class="editor-links">
                 { link_button(lang, "editor-add-step", Edit::InsertStep(Vec::new()).into(), send) }
                 { link_button(lang, "editor-as-text", EditorMsg::ShowText(true).into(), send) }
                 if editor.can_redo() { { link_button(lang, "redo", EditorMsg::Redo.into(), send) } }
             </div>
             if editor.draft.has_task() {
-                { task::task_form(model, editor, send) }
+                { task::task_form(model, fields) }
             } else {
                 <div class="editor-links">
                     { link_button(lang, "editor-add-task", Edit::AddTask.into(), send) }
                 </div>
             }
+            { texts::closing_sections(fields) }
         </>
     }
 }

@@ -20,7 +20,8 @@ pub(super) fn write_head(run: &Run, id: &str, releases: Releases, lang: Lang) ->
     if scenario.input_mode == InputMode::Commands {
         head += "input commands\n";
     }
-    if scenario.layout == StoryLayout::Talk {
+    // The waits of a run that was acted out record the author's clicks, and are no procedure.
+    if scenario.layout == StoryLayout::Talk || !scenario.has_story() {
         head += "layout talk\n";
     }
     head += &format!("{}\nseed {}\n\n", scenario.releases_line(releases), run.seed());

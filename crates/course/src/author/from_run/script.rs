@@ -1,22 +1,13 @@
-//! Divides the requests of a run into steps, and turns the time between them into waits. A pause
-//! can decide a bug, so no wait gets longer, and one gets shorter only if every outcome stays.
+//! Divides the requests of a run into steps, and turns the time between them into waits.
 
 use commands::{Request, Wait};
-use scenario::{ClusterTarget, ConsoleOutcome, IssuedRequest, Releases, Run, Scenario};
+use scenario::{ConsoleOutcome, IssuedRequest, Run, Scenario};
 use sim::ids::SECOND;
 use sim::{Millis, Release};
-use text::Lang;
 use view::guide::continues_action;
-use view::{ClusterView, Projector};
-
-use crate::author::describe_outcome;
 
 /// Commands that follow each other within this many milliseconds share a step.
 const AT_ONCE_MS: u64 = SECOND;
-
-/// How much may be simulated to round single waits, in seconds times Regions: ten plays of four
-/// minutes on the playground's cluster. The page is blocked meanwhile.
-const ROUNDING_BUDGET: u64 = 20_000;
 
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct RecordedStep {
@@ -49,15 +40,19 @@ impl RecordedStep {
         script
     }
 
-    /// Rounds each wait of more than a second down to whole seconds.
-    fn round_waits(&mut self) {
-        for line in &mut self.lines {
-            if let Request::Wait(Wait::For(ms)) = &mut line.request
-                && *ms > SECOND
-            {
-                *ms -= *ms % SECOND;
-            }
-        }
+    pub(super) fn requests(&self) -> impl Iterator<Item = &Request> {
+        self.lines.iter().map(|line| &line.request)
+    }
+
+    pub(super) fn is_refused_in_one_release(&self) -> bool {
+        self.lines.iter().any(|line| line.refused_in.is_some())
+    }
+
+    /// The duration of each timed wait, in milliseconds.
+    pub(super) fn waits_mut(&mut self) -> impl Iterator<Item = &mut u64> {
+        self.lines.iter_mut().filter_map(|line| {
+            if let Request::Wait(Wait::For(ms)) = &mut line.request { Some(ms) } else { None }
+        })
     }
 
     /// Appends a wait of `ms`, or adds that time to the wait with which the step ends.
@@ -134,7 +129,7 @@ pub(super) fn record_steps(run: &Run, clusters: &[usize]) -> Vec<RecordedStep> {
     steps
 }
 
-fn is_refusal(outcome: Option<&ConsoleOutcome>) -> bool {
+pub(super) fn is_refusal(outcome: Option<&ConsoleOutcome>) -> bool {
     matches!(outcome, Some(ConsoleOutcome::Refused(_)))
 }
 
@@ -160,72 +155,4 @@ fn continues_step(earlier: &[&IssuedRequest], command: &IssuedRequest) -> bool {
         pair[1].at < finished_at.after(AT_ONCE_MS)
             && continues_action(&pair[0].request, &pair[1].request)
     })
-}
-
-/// The `steps` with each wait rounded down to whole seconds, if every step then ends as before.
-pub(super) fn with_whole_seconds(
-    mut steps: Vec<RecordedStep>,
-    run: &Run,
-    releases: Releases,
-) -> Vec<RecordedStep> {
-    let mut all_rounded = steps.clone();
-    all_rounded.iter_mut().for_each(RecordedStep::round_waits);
-    if all_rounded == steps {
-        return steps;
-    }
-    let ends = play(&steps, run, releases);
-    if play(&all_rounded, run, releases) == ends {
-        return all_rounded;
-    }
-
-    // Some wait matters, so the steps are tried one by one. Each try plays the whole run.
-    let cost_of_try = (run.now().0 / SECOND) * run.scenario().setup.regions.len() as u64;
-    let try_count = (ROUNDING_BUDGET / cost_of_try.max(1)) as usize;
-    for (index, rounded) in all_rounded.into_iter().enumerate().take(try_count) {
-        let exact = std::mem::replace(&mut steps[index], rounded);
-        if steps[index] != exact && play(&steps, run, releases) != ends {
-            steps[index] = exact;
-        }
-    }
-    steps
-}
-
-/// The state after a step, as far as a story may tell of it.
-#[derive(PartialEq)]
-struct StepEnd {
-    outcome: String,
-    /// For each request so far and each cluster, whether it was refused.
-    refusals: Vec<bool>,
-    /// The state of each store and table of each cluster.
-    states: Vec<String>,
-}
-
-/// Plays `steps` on the cluster with which `original` began.
-fn play(steps: &[RecordedStep], original: &Run, releases: Releases) -> Vec<StepEnd> {
-    let scenario = Scenario { steps: Vec::new(), exercise: None, ..original.scenario().clone() };
-    let mut run = Run::from_releases(scenario, &releases, Some(original.seed()))
-        .expect("the original run has this cluster");
-    let mut ends = Vec::new();
-    for step in steps {
-        for line in &step.lines {
-            run.issue(line.request.clone(), ClusterTarget::All);
-            run.finish_script();
-        }
-        let clusters = run.clusters().iter();
-        let views: Vec<ClusterView> =
-            clusters.map(|simulated| Projector::default().project(&simulated.cluster)).collect();
-        let outcomes = run.issued().iter().flat_map(|issued| &issued.outcomes);
-        ends.push(StepEnd {
-            outcome: describe_outcome(&views, &releases, Lang::En),
-            refusals: outcomes.map(|outcome| is_refusal(outcome.as_ref())).collect(),
-            states: views.iter().flat_map(describe_states).collect(),
-        });
-    }
-    ends
-}
-
-fn describe_states(view: &ClusterView) -> impl Iterator<Item = String> {
-    let stores = view.matrix.stores.iter();
-    let stores = stores.map(|store| format!("{:?} {:?}", store.process, store.pd_status));
-    stores.chain(view.tables.iter().map(|table| format!("{:?}", table.available)))
 }

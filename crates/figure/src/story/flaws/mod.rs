@@ -105,8 +105,9 @@ impl StoryCheck {
         let scenario = self.scenario();
         let found: Vec<StoryFlaw> = self.trials.iter().flat_map(Trial::flaws).collect();
         let is_in_all_releases = |is_same: &dyn Fn(&StoryFlaw) -> bool| {
-            let has_flaw =
-                |release| found.iter().any(|other| other.only_in == Some(release) && is_same(other));
+            let has_flaw = |release| {
+                found.iter().any(|other| other.only_in == Some(release) && is_same(other))
+            };
             scenario.releases.into_iter().all(has_flaw)
         };
 

@@ -2,30 +2,51 @@
 //! acting in the live picture. Each change is parsed, and stored among the own lessons.
 //!
 //! Start at `StoryEditor::update`. `opening` makes an editor of a run, a file or a stored draft,
-//! and `outputs` checks and saves the story. `update/editor.rs` plays it after each edit.
+//! and `outputs` checks and saves the story. `update/editor.rs` plays it after each edit. `review`
+//! judges it, `notes` words the result, and `question` asks before an edit deletes something.
 
+mod notes;
 mod opening;
 mod outputs;
+mod question;
+mod review;
 mod shared;
 
 use std::rc::Rc;
 
-use course::author::{DraftField, OfferedGoals, StepResult, StoryDraft};
+use course::author::{
+    DraftField, OfferedGoals, OtherText, Remedy, SectionId, StepResult, StoryDraft,
+};
 use course::{Lesson, LessonFlaw};
-use scenario::story::{InputMode, SceneSpec};
+use scenario::story::{InputMode, SceneSpec, StoryLayout};
 use scenario::{ParseError, Releases, Scenario, Text};
 use view::Lang;
 
 use super::{Classroom, CoursePage};
 use crate::messages::{Effect, Update};
+pub use notes::{Acceptance, DraftNote};
 #[cfg(test)]
 pub(crate) use opening::EXAMPLE;
 pub use opening::StorySource;
 pub use outputs::OutputMsg;
+pub use question::{EditQuestion, QUESTION_ID};
+use review::StoryReview;
 pub use shared::SharedStory;
 
 /// The ID of the selected step's part of the form.
 pub const SELECTED_STEP_ID: &str = "selected-step";
+pub const RELEASE_FIELD_ID: &str = "draft-release";
+pub const SECOND_RELEASE_FIELD_ID: &str = "draft-second-release";
+pub const TASK_START_FIELD_ID: &str = "task-from";
+
+/// The ID of the part of the form that has the notes about a section. A step has to be selected.
+pub fn notes_id(section: SectionId) -> String {
+    match section {
+        SectionId::Head => "head-notes".to_owned(),
+        SectionId::Step(_) => SELECTED_STEP_ID.to_owned(),
+        SectionId::Tail(index) => format!("closing-{index}"),
+    }
+}
 
 /// The wait that a new step ends with. Elections and PD's `Disconnected` take less than half of it.
 const NEW_STEP_WAIT: &str = "wait 1m";
@@ -39,10 +60,17 @@ pub enum EditorMsg {
     /// The author has left the field or the text.
     EndTyping,
     Edit(Edit),
+    /// Make an edit, or ask first if it deletes something that the author has made.
+    Propose(Edit),
+    CancelQuestion,
     Undo,
     Redo,
     /// Show the step at this index in the form and in the picture.
     Select(usize),
+    /// Go to the notes about a section.
+    ShowNotes(SectionId),
+    /// List the previews and development builds among the releases, or no longer.
+    ToggleAllReleases,
     /// Show the text, or else the form.
     ShowText(bool),
     GoToLine(usize),
@@ -63,7 +91,11 @@ pub enum Edit {
     SetView(Box<SceneSpec>),
     /// The words of the step at this index also hold for its new outcome.
     ConfirmWords(usize),
+    Remedy(Remedy),
+    /// Delete the section with this index among those after the steps.
+    DeleteClosingSection(usize),
     SetReleases(Releases),
+    SetLayout(StoryLayout),
     AddTask,
     RemoveTask,
     /// The step with this index and the later ones become the solution. For `None`, the student
@@ -121,6 +153,9 @@ pub struct StoryEditor {
     pub notice: Option<Text>,
     /// Why a run, a file or the HTML file failed.
     pub error: Option<Text>,
+    /// The edit that waits for the author's answer.
+    pub question: Option<EditQuestion>,
+    pub lists_all_releases: bool,
     pub check_state: CheckState,
     /// The name of the HTML file that is being packed.
     pub packed_file_name: Option<String>,
@@ -132,6 +167,7 @@ pub struct StoryEditor {
     pub posters: [String; 2],
     /// Whether the page has yet to start playing this story.
     pub(crate) is_new: bool,
+    review: StoryReview,
     wants_text: bool,
     typing: Option<Typing>,
     undo_stack: Vec<Version>,
@@ -156,6 +192,7 @@ impl StoryEditor {
             // The first step of the story proper, if there is one.
             selected: usize::from(draft.is_setup(0) && draft.steps().len() > 1),
             wants_text: parsed.is_err(),
+            review: StoryReview::new(&draft),
             draft,
             text,
             parsed,
@@ -164,6 +201,8 @@ impl StoryEditor {
             has_picture: false,
             notice: None,
             error: None,
+            question: None,
+            lists_all_releases: false,
             check_state: CheckState::NotRun,
             packed_file_name: None,
             keeps_names: false,
@@ -189,6 +228,27 @@ impl StoryEditor {
         }
     }
 
+    /// See [`StoryDraft::other_texts`]. A text that the author has just emptied keeps its field.
+    pub fn other_texts(&self, section: SectionId, lang: Lang) -> Vec<OtherText> {
+        match (&self.typing, self.undo_stack.last()) {
+            (Some(Typing::Field(DraftField::Prose(_), _)), Some(before)) => {
+                before.draft.other_texts(section, lang)
+            }
+            _ => self.draft.other_texts(section, lang),
+        }
+    }
+
+    /// Whether the story has yet to be judged.
+    pub(crate) fn needs_review(&self) -> bool {
+        self.parsed.is_ok() && !self.review.is_done()
+    }
+
+    pub(crate) fn work_on_review(&mut self) {
+        if let Ok(parsed) = &self.parsed {
+            self.review.work_slice(&parsed.scenario);
+        }
+    }
+
     pub fn can_undo(&self) -> bool {
         !self.undo_stack.is_empty()
     }
@@ -204,6 +264,8 @@ impl StoryEditor {
     /// Handles a message about the open story, and returns its effects.
     fn update(&mut self, msg: EditorMsg, lang: Lang) -> Vec<Effect> {
         let typing = self.typing.take();
+        // Any message but the loss of focus leaves a question unanswered.
+        let question = if msg == EditorMsg::EndTyping { None } else { self.question.take() };
         let mut effects = Vec::new();
         match msg {
             EditorMsg::SetField(field, value) => {
@@ -218,6 +280,29 @@ impl StoryEditor {
                 self.typing = Some(Typing::Text);
             }
             EditorMsg::Edit(edit) => effects.extend(self.edit(edit)),
+            EditorMsg::Propose(edit) => {
+                self.question = self.question_before(&edit, lang);
+                if self.question.is_some() {
+                    effects.push(Effect::Focus(QUESTION_ID.into()));
+                } else {
+                    effects.extend(self.edit(edit));
+                }
+            }
+            EditorMsg::CancelQuestion => {
+                let is_about_task = question.is_some_and(|question| {
+                    use Edit::{RemoveTask, SetTaskStart, ToggleGoal};
+                    matches!(question.edit, RemoveTask | SetTaskStart(_) | ToggleGoal(_))
+                });
+                let id = if is_about_task { TASK_START_FIELD_ID } else { SELECTED_STEP_ID };
+                effects.push(Effect::Focus(id.into()));
+            }
+            EditorMsg::ShowNotes(section) => {
+                if let SectionId::Step(index) = section {
+                    self.selected = index;
+                }
+                effects.push(Effect::Focus(notes_id(section)));
+            }
+            EditorMsg::ToggleAllReleases => self.lists_all_releases = !self.lists_all_releases,
             EditorMsg::Undo => {
                 if let Some(earlier) = self.undo_stack.pop() {
                     let undone = self.restore_version(earlier);
@@ -276,12 +361,11 @@ impl StoryEditor {
     }
 
     /// Makes an edit that Undo can take back. Returns the effect that keeps the keyboard's focus in
-    /// the selected step, if its button has gone.
+    /// the form, if the edit's button has gone.
     fn edit(&mut self, edit: Edit) -> Option<Effect> {
         self.remember_version();
         self.needs_storing = true;
-        let moves_selection =
-            matches!(edit, Edit::MoveUp | Edit::MoveDown | Edit::JoinWithPrevious | Edit::Delete);
+        let focus_id = self.focus_after(&edit);
         let selected = self.selected;
         let draft = &mut self.draft;
         match edit {
@@ -305,7 +389,10 @@ impl StoryEditor {
             Edit::Delete => draft.delete_step(selected),
             Edit::SetView(view) => draft.set_view(selected, &view),
             Edit::ConfirmWords(index) => draft.step_mut(index)?.confirm_words(),
+            Edit::Remedy(remedy) => draft.apply_remedy(&remedy),
+            Edit::DeleteClosingSection(index) => draft.delete_closing_section(index),
             Edit::SetReleases(releases) => draft.set_releases(releases),
+            Edit::SetLayout(layout) => draft.set_layout(layout),
             Edit::AddTask => draft.add_task(),
             Edit::RemoveTask => draft.remove_task(),
             Edit::SetTaskStart(start) => {
@@ -326,7 +413,34 @@ impl StoryEditor {
             Edit::ToggleVariants => draft.varies = !draft.varies,
             Edit::SetInput(mode) => draft.set_input_mode(mode),
         }
-        moves_selection.then(|| Effect::Focus(SELECTED_STEP_ID.into()))
+        focus_id.map(|id| Effect::Focus(id.into()))
+    }
+
+    /// The ID of the element that gets the focus after an edit whose own control goes away.
+    fn focus_after(&self, edit: &Edit) -> Option<&'static str> {
+        let is_comparison = self.draft.releases().is_some_and(|releases| releases.len() > 1);
+        match edit {
+            Edit::MoveUp
+            | Edit::MoveDown
+            | Edit::JoinWithPrevious
+            | Edit::Delete
+            | Edit::ConfirmWords(_)
+            | Edit::Remedy(_)
+            | Edit::DeleteClosingSection(_)
+            | Edit::RemoveTask => Some(SELECTED_STEP_ID),
+            Edit::AddTask | Edit::SetTaskStart(_) => Some(TASK_START_FIELD_ID),
+            Edit::SetReleases(releases) => match (is_comparison, releases.pair()) {
+                (false, Some(_)) => Some(SECOND_RELEASE_FIELD_ID),
+                (true, None) => Some(RELEASE_FIELD_ID),
+                (false, None) | (true, Some(_)) => None,
+            },
+            Edit::InsertStep(_)
+            | Edit::SetView(_)
+            | Edit::SetLayout(_)
+            | Edit::ToggleGoal(_)
+            | Edit::ToggleVariants
+            | Edit::SetInput(_) => None,
+        }
     }
 
     /// Writes the results of the played steps into the draft, except while the author types in its
@@ -363,12 +477,20 @@ impl StoryEditor {
         self.offered_goals = Some(goals);
     }
 
+    /// A story that was given out keeps its ID from now on, because addresses may have it.
+    fn keep_address(&mut self) {
+        let before = self.stored_state();
+        self.draft.keep_id();
+        self.needs_storing |= self.stored_state() != before;
+    }
+
     /// Brings the text, and all that is derived from it, up to date with the draft.
     fn print_draft(&mut self) {
         let text = self.draft.to_text();
         if text != self.text {
             self.parsed = parse_story(&text);
             self.text = text;
+            self.review.follow_edit(&self.draft);
             self.check_state = CheckState::NotRun;
             self.error = None;
             self.needs_storing = true;
@@ -397,6 +519,7 @@ impl Classroom {
             );
             let mut effects = editor.update(msg, lang);
             if is_given_out {
+                editor.keep_address();
                 effects.extend(self.keep_handed_out());
             }
             return Update { redraw: true, effects };

@@ -12,6 +12,7 @@
 //! the file of the lesson or course
 //! ```
 
+use course::author::MAX_ID_CHARS;
 use course::{Course, Handout, Lesson, stable_hash};
 use scenario::Text;
 use scenario::variant::split_mix64;
@@ -117,7 +118,6 @@ impl OwnItem {
 
 /// The name of a download. An ID has only letters, digits and `-`, so it needs no escaping.
 pub(super) fn file_name(id: &str, ending: &str) -> String {
-    const MAX_ID_CHARS: usize = 40;
     format!("{}{ending}", id.chars().take(MAX_ID_CHARS).collect::<String>())
 }
 

@@ -7,65 +7,22 @@ use course::author::{
 };
 use figure::story::staging::scene_from_looks;
 use scenario::story::SceneSpec;
-use scenario::{
-    Claim, ClusterTarget, ConsoleOutcome, Releases, Request, RunInput, Scenario, StepLine,
-};
+use scenario::{ClusterTarget, Request, RunInput, Scenario};
 use sim::sorted::StableSort;
-use sim::{Millis, RegionId, Setup};
-use text::{Lang, text};
+use sim::{Millis, RegionId};
+use text::Lang;
 use view::picture::look_alike;
 use view::scene::{Scene, ZoomLevel};
 use view::why::Question;
 
+use super::play_inputs::PlayInputs;
 use super::{is_script_playing, start_session};
 use crate::choices::Choices;
-use crate::choices::console::{EntryKind, answer_entries};
 use crate::choices::screen::LayoutMode;
 use crate::choices::state::State;
 use crate::runs::Runs;
 use crate::runs::clock::PlayMode;
 use crate::shown::Shown;
-
-/// All that decides how the first steps of a story play. It has none of their words.
-#[derive(Clone, PartialEq)]
-pub(super) struct PlayInputs {
-    setup: Setup,
-    seed: u64,
-    releases: Releases,
-    cluster_name: Option<String>,
-    steps: Vec<Vec<ScriptLine>>,
-}
-
-#[derive(Clone, PartialEq)]
-struct ScriptLine {
-    request: Request,
-    /// Whether a `check` line says that a refusal is part of the story.
-    may_be_refused: bool,
-}
-
-impl PlayInputs {
-    /// The inputs of up to `step_count` steps.
-    pub(super) fn new(scenario: &Scenario, step_count: usize) -> PlayInputs {
-        let script_line = |line: &StepLine| {
-            let mut checks = line.checks.iter();
-            let may_be_refused =
-                checks.any(|check| check.holds && matches!(check.claim, Claim::Refused(_)));
-            ScriptLine { request: line.request.clone(), may_be_refused }
-        };
-        let steps = scenario.steps.iter().take(step_count);
-        PlayInputs {
-            setup: scenario.setup.clone(),
-            seed: scenario.seed,
-            releases: scenario.releases,
-            cluster_name: scenario.cluster_name.clone(),
-            steps: steps.map(|step| step.lines.iter().map(script_line).collect()).collect(),
-        }
-    }
-
-    pub(super) fn step_count(&self) -> usize {
-        self.steps.len()
-    }
-}
 
 /// All that the results of a rehearsal and the goals of a task depend on.
 #[derive(Clone, PartialEq)]
@@ -75,15 +32,12 @@ pub(super) struct RehearsalPlan {
     /// The author's `look` lines of each step, without their words. Empty if its view follows.
     looks: Vec<Vec<SceneSpec>>,
     task_start: Option<usize>,
-    expects_difference: bool,
     /// The language of the story's words.
     story_lang: Lang,
-    /// The language of the messages for the author.
-    page_lang: Lang,
 }
 
 impl RehearsalPlan {
-    pub(super) fn new(scenario: &Scenario, draft: &StoryDraft, page_lang: Lang) -> RehearsalPlan {
+    pub(super) fn new(scenario: &Scenario, draft: &StoryDraft) -> RehearsalPlan {
         let without_words = |look: &SceneSpec| SceneSpec {
             line: 0,
             outcome: None,
@@ -106,9 +60,7 @@ impl RehearsalPlan {
             inputs: PlayInputs::new(&ordered, ordered.steps.len()),
             looks,
             task_start: scenario.exercise.is_some().then(|| scenario.exercise_step()),
-            expects_difference: scenario.expectations.len() > 1,
             story_lang: draft.lang(),
-            page_lang,
         }
     }
 }
@@ -120,15 +72,13 @@ pub(super) struct Rehearsal {
     step: usize,
     /// The number of its lines that have been issued.
     issued_lines: usize,
-    /// A message for each of its commands that was refused.
-    refusals: Vec<String>,
 }
 
 impl Rehearsal {
     pub(super) fn new(story: Scenario, plan: RehearsalPlan) -> Rehearsal {
         let without_steps = Scenario { steps: Vec::new(), causes: Vec::new(), ..story };
         let runs = Runs::new(start_session(without_steps));
-        Rehearsal { plan, runs, step: 0, issued_lines: 0, refusals: Vec::new() }
+        Rehearsal { plan, runs, step: 0, issued_lines: 0 }
     }
 
     pub(super) fn is_over(&self) -> bool {
@@ -142,8 +92,8 @@ impl Rehearsal {
             self.runs.current.work_slice(Millis(u64::MAX), PlayMode::UntilStepEnd);
             return None;
         }
-        if let Some(line) = self.plan.inputs.steps[self.step].get(self.issued_lines).cloned() {
-            self.issue(line);
+        if let Some(request) = self.plan.inputs.steps[self.step].get(self.issued_lines).cloned() {
+            self.runs.current.perform(RunInput::Issue { request, target: ClusterTarget::All });
             self.issued_lines += 1;
             return None;
         }
@@ -156,37 +106,8 @@ impl Rehearsal {
         Some(result)
     }
 
-    fn issue(&mut self, ScriptLine { request, may_be_refused }: ScriptLine) {
-        let is_command = matches!(request, Request::Command(_));
-        let session = &mut self.runs.current;
-        let issued = session.perform(RunInput::Issue { request, target: ClusterTarget::All });
-        let Some(index) = issued else { return };
-        // As for `regionscope figure`, a story with `expect` lines for two releases is about their
-        // difference, so one of them may refuse what the other accepts.
-        let is_accepted =
-            session.run().issued()[index].outcomes.contains(&Some(ConsoleOutcome::Done));
-        let is_intended = may_be_refused || (is_accepted && self.plan.expects_difference);
-        if !is_command || is_intended {
-            return;
-        }
-
-        let lang = self.plan.page_lang;
-        let answers = answer_entries(session.run(), index, lang);
-        for refusal in answers.iter().filter(|answer| answer.kind == EntryKind::Refused) {
-            let message =
-                text!(lang, "editor-refused", command = refusal.line, reason = refusal.text);
-            self.refusals.push(match (refusal.cluster, &refusal.cluster_name) {
-                (Some(_), Some(release)) => {
-                    text!(lang, "figure-said-of", release, sentence = message)
-                }
-                (None, _) | (_, None) => message,
-            });
-        }
-    }
-
     /// Reads the screen that a visitor would have at the end of the current step.
-    fn step_result(&mut self) -> StepResult {
-        let mut problems = std::mem::take(&mut self.refusals);
+    fn step_result(&self) -> StepResult {
         let looks = &self.plan.looks[self.step];
         let views = &self.runs.frame.clusters;
         let zoom = match scene_from_looks(looks) {
@@ -204,19 +125,7 @@ impl Rehearsal {
         shown.derive(State { runs: &self.runs, choices: &choices });
 
         let clusters = self.runs.run().clusters();
-        let releases = self.plan.inputs.releases;
-        for (simulated, release) in clusters.iter().zip(releases) {
-            for look in looks.iter().filter(|look| look.release.is_none_or(|only| only == release))
-            {
-                let missing = look.missing_subjects(&simulated.cluster);
-                problems
-                    .extend(missing.iter().map(|text| text.get(self.plan.page_lang).to_owned()));
-            }
-        }
-        problems.dedup();
-
-        let lines = &self.plan.inputs.steps[self.step];
-        let requests: Vec<&Request> = lines.iter().map(|line| &line.request).collect();
+        let requests: Vec<&Request> = self.plan.inputs.steps[self.step].iter().collect();
         let mut stores = stores_to_highlight(&requests, &clusters[0].cluster);
         stores.retain(|id| clusters.iter().all(|simulated| simulated.cluster.store(*id).is_some()));
         let scene = Scene { stores, ..shown.focus().scene.clone() };
@@ -224,8 +133,7 @@ impl Rehearsal {
             title: shown.narration().headline.clone(),
             sentence: shown.narration().sentence.clone(),
             look: look_for_scene(&scene, &views[0]),
-            outcome: describe_outcome(views, &releases, self.plan.story_lang),
-            problems,
+            outcome: describe_outcome(views, &self.plan.inputs.releases(), self.plan.story_lang),
         }
     }
 

@@ -6,13 +6,14 @@ use yew::{Callback, Html, InputEvent, html};
 
 use crate::components::send_on_event;
 use crate::effects::{self, share as files};
-use page_model::choices::classroom::editor::{EditorMsg, StoryEditor};
+use page_model::choices::classroom::editor::{DraftNote, EditorMsg, StoryEditor};
 use page_model::messages::Msg;
 
 /// Draws the fields of an editor's draft.
 #[derive(Clone, Copy)]
 pub(super) struct Fields<'a> {
     pub(super) editor: &'a StoryEditor,
+    pub(super) notes: &'a [DraftNote],
     pub(super) lang: Lang,
     pub(super) send: &'a Callback<Msg>,
 }
@@ -36,17 +37,30 @@ impl Fields<'_> {
 
     /// A field of several lines, as high as its content.
     pub(super) fn lines(self, field: DraftField, label_key: &'static str) -> Html {
+        self.named_lines(field, label_key, self.lang.text(label_key).to_owned())
+    }
+
+    /// Like [`Fields::lines`], with a `name` for screen readers that says more than its key's text.
+    pub(super) fn named_lines(
+        self,
+        field: DraftField,
+        label_key: &'static str,
+        name: String,
+    ) -> Html {
         let oninput = self.send.reform(move |event: InputEvent| {
             EditorMsg::SetField(field, files::textarea_value(&event)).into()
         });
         let value = self.editor.field(field);
-        let is_code = matches!(field, DraftField::Commands(_) | DraftField::Solution);
+        let is_code = matches!(
+            field,
+            DraftField::Commands(_) | DraftField::Solution | DraftField::ClosingScript(_)
+        );
         // For browsers without `field-sizing`.
         let rows = value.split('\n').count().max(if is_code { 1 } else { 3 });
         html! {
             <textarea class={is_code.then_some("code")} rows={rows.to_string()} {value} {oninput}
                 spellcheck={(!is_code).to_string()} autocapitalize={is_code.then_some("off")}
-                aria-label={self.lang.text(label_key)} data-testid={label_key}
+                aria-label={name} data-testid={label_key}
                 placeholder={(!is_code).then(|| self.lang.text(label_key))}
                 onblur={send_on_event(self.send, EditorMsg::EndTyping.into())} />
         }

@@ -4,15 +4,16 @@ use figure::page_parts::header::SiteSection;
 use text::Lang;
 use yew::{Callback, Event, Html, html};
 
+use super::notes::withheld_note;
 use crate::components::keep_names::keep_names_switch;
 use crate::components::links::link_field;
 use crate::components::{send_from_dropdown, send_if_some, send_on_event, with_inline_code};
 use crate::effects;
 use page_model::Model;
-use page_model::choices::classroom::editor::{OutputMsg, SharedStory, StoryEditor};
+use page_model::choices::classroom::editor::{Acceptance, OutputMsg, SharedStory, StoryEditor};
 use page_model::messages::{HtmlContent, Msg};
 
-/// The ways to share the story. One with a mistake can only be saved as a file.
+/// The ways to share the story. Until the editor has accepted it, it can only be saved as a file.
 pub(super) fn story_outputs(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
     let link = editor.parsed.as_ref().ok().map(|parsed| &parsed.link);
@@ -54,6 +55,7 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
         effects::is_details_open(&event).then(|| OutputMsg::OpenMenu.into())
     });
     let copy = |link: &str| Msg::from(OutputMsg::Copy(story_address(model, link)));
+    let is_accepted = editor.acceptance() == Acceptance::Accepted;
     let save_html = OutputMsg::SaveHtml(HtmlContent::Story);
     html! {
         <details class="dropdown share-story" {ontoggle}>
@@ -62,7 +64,8 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
                 if editor.has_replaceable_names() {
                     { keep_names_switch(editor.keeps_names, toggle_names, lang, send) }
                 }
-                if let (Some(shared), Some(link)) = (&shared, link) {
+                { withheld_note(editor.acceptance(), lang) }
+                if is_accepted && let (Some(shared), Some(link)) = (&shared, link) {
                     <button type="button" data-testid="copy-story-link"
                         onclick={send_from_dropdown(send, copy(link))}>
                         { lang.text("share-copy-link") }
@@ -74,7 +77,7 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
                         { lang.text("editor-save-html") }
                     </button>
                 }
-                if editor.parsed.is_ok() {
+                if is_accepted {
                     <button type="button" data-testid="save-pictures"
                         onclick={send_from_dropdown(send, OutputMsg::SavePictures.into())}>
                         { lang.text("editor-save-pictures") }

@@ -1,22 +1,18 @@
-//! The story's form: its title, its releases, and the list of its steps. The selected step is
-//! unfolded into its fields.
+//! The list of the story's steps. The selected step is unfolded into its fields.
 
-use course::author::DraftField;
-use scenario::{Releases, Scenario};
-use sim::Release;
+use course::author::{DraftField, SectionId};
 use text::text;
-use yew::{Callback, Html, html};
+use yew::{Html, html};
 
 use super::fields::{Fields, link_button};
-use crate::components::classroom::dropdown;
+use super::notes::notes_at;
+use super::texts::other_texts;
 use crate::components::{send_on_event, with_inline_code};
-use page_model::Model;
-use page_model::choices::classroom::editor::{Edit, EditorMsg, SELECTED_STEP_ID, StoryEditor};
+use page_model::choices::classroom::editor::{Edit, EditorMsg, SELECTED_STEP_ID};
 use page_model::messages::Msg;
 
-pub(super) fn story_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
-    let fields = Fields { editor, lang, send };
+pub(super) fn step_list(fields: Fields<'_>) -> Html {
+    let Fields { editor, lang, .. } = fields;
     let step = |index: usize| {
         html! {
             <li key={index} class={(index == editor.selected).then_some("selected")}>
@@ -25,59 +21,14 @@ pub(super) fn story_form(model: &Model, editor: &StoryEditor, send: &Callback<Ms
                 } else {
                     { folded_step(fields, index) }
                 }
-                { step_notes(fields, index) }
+                { notes_at(fields, SectionId::Step(index)) }
             </li>
         }
     };
     html! {
-        <>
-            <div class="story-title">{ fields.line(DraftField::Title, "editor-story-title") }</div>
-            { release_fields(fields, draft_releases(model, editor), &model.runs.current.scenario) }
-            <ol class="draft-steps" aria-label={lang.text("editor-steps")}
-                data-testid="draft-steps">
-                { for (0..editor.draft.steps().len()).map(step) }
-            </ol>
-        </>
-    }
-}
-
-/// The releases that the draft names, or else those of the picture.
-pub(super) fn draft_releases(model: &Model, editor: &StoryEditor) -> Releases {
-    editor.draft.releases().unwrap_or(model.runs.current.scenario.releases)
-}
-
-/// The dropdowns for the story's release, and for the one that it is compared with.
-fn release_fields(
-    Fields { lang, send, .. }: Fields<'_>,
-    releases: Releases,
-    story: &Scenario,
-) -> Html {
-    let first = releases[0];
-    let second = releases.get(1).copied();
-    let set_releases = |first: Release, second: Option<Release>| -> Msg {
-        Edit::SetReleases(Releases::two(first, second.unwrap_or(first))).into()
-    };
-    let on_first = send.reform(move |first| set_releases(first, second));
-    let on_second = send.reform(move |second| set_releases(first, second));
-
-    let named = Release::ALL.map(|release| (release, story.release_name(release)));
-    let mut others = vec![(None, text!(lang, "editor-no-release"))];
-    for (release, name) in named.iter().filter(|(release, _)| *release != first) {
-        others.push((Some(*release), name.clone()));
-    }
-    let first_label = lang.text("editor-release");
-    let second_label = lang.text("editor-second-release");
-    html! {
-        <div class="draft-releases">
-            <label>
-                { first_label }
-                { dropdown("draft-release", first_label, named.to_vec(), &first, on_first) }
-            </label>
-            <label>
-                { second_label }
-                { dropdown("draft-second-release", second_label, others, &second, on_second) }
-            </label>
-        </div>
+        <ol class="draft-steps" aria-label={lang.text("editor-steps")} data-testid="draft-steps">
+            { for (0..editor.draft.steps().len()).map(step) }
+        </ol>
     }
 }
 
@@ -108,6 +59,8 @@ fn selected_step(fields: Fields<'_>, index: usize) -> Html {
     let Fields { editor, lang, .. } = fields;
     let draft = &editor.draft;
     let has_text = draft.has_task() || !editor.field(DraftField::StepText(index)).is_empty();
+    let mut sections = vec![SectionId::Step(index)];
+    sections.extend(draft.causes_of_step(index));
     html! {
         <div class="draft-step" id={SELECTED_STEP_ID} tabindex="-1" role="group"
             aria-label={step_name(fields, index)}>
@@ -115,7 +68,6 @@ fn selected_step(fields: Fields<'_>, index: usize) -> Html {
             <div class="step-fields">
                 if draft.is_setup(index) {
                     <p>{ lang.text("editor-setup") }</p>
-                    { fields.lines(DraftField::Opening, "editor-opening") }
                 } else {
                     { fields.lines(DraftField::StepTitle(index), "editor-step-title") }
                     { fields.lines(DraftField::Sentence(index), "editor-sentence") }
@@ -123,6 +75,7 @@ fn selected_step(fields: Fields<'_>, index: usize) -> Html {
                         { fields.labelled_lines(DraftField::StepText(index), "editor-step-text") }
                     }
                 }
+                { other_texts(fields, &sections) }
                 { fields.labelled_lines(DraftField::Commands(index), "editor-commands") }
                 <label class="step-wait">
                     { lang.text("editor-wait") }
@@ -135,9 +88,10 @@ fn selected_step(fields: Fields<'_>, index: usize) -> Html {
 }
 
 /// The buttons that move, join and delete the selected step. The setup stays in first place.
-fn step_buttons(Fields { editor, lang, send }: Fields<'_>, index: usize) -> Html {
+fn step_buttons(Fields { editor, lang, send, .. }: Fields<'_>, index: usize) -> Html {
     let draft = &editor.draft;
     let number = draft.step_number(index);
+    let propose = |edit| Msg::from(EditorMsg::Propose(edit));
     html! {
         <div class="editor-links">
             if number > 1 { { link_button(lang, "editor-move-up", Edit::MoveUp.into(), send) } }
@@ -145,42 +99,14 @@ fn step_buttons(Fields { editor, lang, send }: Fields<'_>, index: usize) -> Html
                 { link_button(lang, "editor-move-down", Edit::MoveDown.into(), send) }
             }
             if number == 1 && index > 0 {
-                { link_button(lang, "editor-to-setup", Edit::JoinWithPrevious.into(), send) }
+                { link_button(lang, "editor-to-setup", propose(Edit::JoinWithPrevious), send) }
             } else if index > 0 {
                 <button type="button" class="screen-link" data-testid="editor-join"
-                    onclick={send_on_event(send, Edit::JoinWithPrevious.into())}>
+                    onclick={send_on_event(send, propose(Edit::JoinWithPrevious))}>
                     { text!(lang, "editor-join", number = number - 1) }
                 </button>
             }
-            { link_button(lang, "editor-delete", Edit::Delete.into(), send) }
+            { link_button(lang, "editor-delete", propose(Edit::Delete), send) }
         </div>
-    }
-}
-
-/// Says what is wrong with a step: a line that does not parse, a refused command, or the author's
-/// own words over an outcome that has changed.
-fn step_notes(Fields { editor, lang, send }: Fields<'_>, index: usize) -> Html {
-    let note =
-        |content: Html| html! { <p class="step-note" data-testid="step-note">{ content }</p> };
-    if let Err(error) = &editor.parsed
-        && editor.draft.step_at_line(error.line) == Some(index)
-    {
-        return note(with_inline_code(&error.problem.text(lang)));
-    }
-    let Some(result) = editor.results.get(index) else { return Html::default() };
-    let confirm = Msg::from(Edit::ConfirmWords(index));
-    html! {
-        <>
-            { for result.problems.iter().map(|problem| note(with_inline_code(problem))) }
-            if let Some(before) = editor.draft.steps()[index].outdated_outcome(result) {
-                { note(html! {
-                    <>
-                        { text!(lang, "editor-outcome-changed", before, now = result.outcome) }
-                        { " " }
-                        { link_button(lang, "editor-confirm", confirm, send) }
-                    </>
-                }) }
-            }
-        </>
     }
 }

@@ -9,17 +9,23 @@ use view::words::phrases;
 use yew::{Callback, Html, html};
 
 use super::fields::{Fields, checkbox, link_button};
-use super::steps::{draft_releases, step_name};
+use super::head::draft_releases;
+use super::notes::notes_at;
+use super::steps::step_name;
+use super::texts::other_texts;
 use crate::components::classroom::dropdown;
 use crate::components::send_on_event;
 use page_model::Model;
 use page_model::choices::classroom::ClassroomMsg;
-use page_model::choices::classroom::editor::{Edit, OutputMsg, StoryEditor};
+use page_model::choices::classroom::editor::{
+    Edit, EditQuestion, EditorMsg, OutputMsg, StoryEditor, TASK_START_FIELD_ID, notes_id,
+};
 use page_model::messages::{HtmlContent, Msg};
 
-pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
-    let lang = model.choices.lang;
-    let fields = Fields { editor, lang, send };
+pub(super) fn task_form(model: &Model, fields: Fields<'_>) -> Html {
+    let Fields { editor, lang, send, .. } = fields;
+    let sections = editor.draft.task_sections();
+    let remove_task = EditorMsg::Propose(Edit::RemoveTask);
     // The student either types commands or clicks. The checkbox switches to the other mode.
     let is_typed = editor.draft.input_mode() == InputMode::Commands;
     let other_input = if is_typed { InputMode::Clicks } else { InputMode::Commands };
@@ -36,6 +42,12 @@ pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg
             </label>
             { fields.labelled_lines(DraftField::Hints, "editor-hints") }
             { fields.labelled_lines(DraftField::Solution, "editor-solution") }
+            { other_texts(fields, &sections) }
+            { for sections.iter().map(|section| html! {
+                <div id={notes_id(*section)} class="head-notes" tabindex="-1">
+                    { notes_at(fields, *section) }
+                </div>
+            }) }
             { goal_fields(model, fields) }
             { checkbox(text!(lang, "editor-typed"), "input".into(), is_typed,
                 Edit::SetInput(other_input).into(), send) }
@@ -44,7 +56,7 @@ pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg
                     Edit::ToggleVariants.into(), send) }
             }
             <div class="editor-links">
-                { link_button(lang, "editor-remove-task", Edit::RemoveTask.into(), send) }
+                { link_button(lang, "editor-remove-task", remove_task.into(), send) }
             </div>
         </fieldset>
     }
@@ -52,7 +64,7 @@ pub(super) fn task_form(model: &Model, editor: &StoryEditor, send: &Callback<Msg
 
 /// The dropdown that chooses the step at which the student's task begins.
 fn start_field(fields: Fields<'_>) -> Html {
-    let Fields { editor, lang, send } = fields;
+    let Fields { editor, lang, send, .. } = fields;
     let draft = &editor.draft;
     let mut choices = Vec::new();
     for index in (0..draft.steps().len()).filter(|index| !draft.is_setup(*index)) {
@@ -61,18 +73,22 @@ fn start_field(fields: Fields<'_>) -> Html {
     }
     choices.push((None, text!(lang, "editor-task-at-end")));
 
+    let chosen = match editor.question {
+        Some(EditQuestion { edit: Edit::SetTaskStart(start), .. }) => start,
+        Some(_) | None => draft.task_start(),
+    };
     let label = lang.text("editor-task-from");
-    let on_choose = send.reform(|start| Edit::SetTaskStart(start).into());
+    let on_choose = send.reform(|start| EditorMsg::Propose(Edit::SetTaskStart(start)).into());
     html! {
         <label class="field">
-            { label }{ dropdown("task-from", label, choices, &draft.task_start(), on_choose) }
+            { label }{ dropdown(TASK_START_FIELD_ID, label, choices, &chosen, on_choose) }
         </label>
     }
 }
 
 /// A checkbox for each goal that the solution achieves, and for each other one that is chosen.
 /// Those that the solution only preserves are folded.
-fn goal_fields(model: &Model, Fields { editor, lang, send }: Fields<'_>) -> Html {
+fn goal_fields(model: &Model, Fields { editor, lang, send, .. }: Fields<'_>) -> Html {
     let (Ok(parsed), Some(offered)) = (&editor.parsed, &editor.offered_goals) else {
         return Html::default();
     };
@@ -85,7 +101,8 @@ fn goal_fields(model: &Model, Fields { editor, lang, send }: Fields<'_>) -> Html
     let goal_checkbox = |goal: &ConditionCheck| {
         let label = phrases::describe_goal(&goal.condition, goal.holds, hosts.naming(lang));
         let is_on = chosen.iter().any(|other| is_same(goal, other));
-        checkbox(label, goal.to_string(), is_on, Edit::ToggleGoal(goal.to_string()).into(), send)
+        let toggle = EditorMsg::Propose(Edit::ToggleGoal(goal.to_string()));
+        checkbox(label, goal.to_string(), is_on, toggle.into(), send)
     };
     let not_offered = chosen.iter().copied().filter(|goal| {
         !offered.achieved.iter().chain(&offered.preserved).any(|other| is_same(goal, other))

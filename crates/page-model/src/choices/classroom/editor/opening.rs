@@ -159,6 +159,7 @@ impl StoryEditor {
             let id = own_lessons.new_story_id();
             let mut draft = StoryDraft::from_text(text, lang);
             draft.set_id(&id);
+            draft.name_after_title();
             return Ok(StoryEditor::from_new_draft(draft, id, own_lessons));
         }
         let id = own_lessons.add(text.to_owned());

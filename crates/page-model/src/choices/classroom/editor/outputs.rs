@@ -99,9 +99,14 @@ impl StoryEditor {
     }
 
     /// Returns the effect that downloads the slides that `regionscope render` draws of the story.
-    fn download_slides(&self) -> Option<Effect> {
+    fn download_slides(&mut self) -> Option<Effect> {
         let shared = self.shared()?;
         let story = Story::from_scenario(&shared.scenario);
+        if story.steps.is_empty() {
+            self.error = Some(text_for_key("editor-no-pictures"));
+            return None;
+        }
+
         let mut pictures = Vec::new();
         for (step, number) in story.steps.iter().zip(story.step_numbers()) {
             for (svg, part) in slides(&story, step, self.draft.lang()).into_iter().zip(1..) {

@@ -1,0 +1,181 @@
+//! The *notes* tell the author what is wrong with a draft, or what an edit has outdated. Each stands
+//! at its section, with the clicks that end it. Start at [`StoryEditor::notes`].
+
+use course::author::{Remedy, SectionId};
+use figure::story::flaws::{FlawKind, StoryFlaw};
+use sim::Release;
+use text::{Lang, text};
+
+use super::{Edit, StoryEditor};
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct DraftNote {
+    pub section: SectionId,
+    pub message: String,
+    /// The edits that end it, each with the text key of its button.
+    pub remedies: Vec<(&'static str, Edit)>,
+}
+
+/// Whether readers can get the story as it is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Acceptance {
+    /// Not all of the story has been played since its last edit.
+    Checking,
+    /// `figure` would refuse it, or leave its dial out.
+    Rejected,
+    Accepted,
+}
+
+impl DraftNote {
+    fn new(section: SectionId, message: String) -> DraftNote {
+        DraftNote { section, message, remedies: Vec::new() }
+    }
+
+    fn with_remedy(mut self, label_key: &'static str, remedy: Remedy) -> DraftNote {
+        self.remedies.push((label_key, Edit::Remedy(remedy)));
+        self
+    }
+}
+
+impl StoryEditor {
+    pub fn acceptance(&self) -> Acceptance {
+        let Ok(parsed) = &self.parsed else { return Acceptance::Rejected };
+        let has_flaw = self.review.flaws().iter().any(StoryFlaw::prevents_publishing);
+        if has_flaw || parsed.scenario.dial_mistake.is_some() {
+            Acceptance::Rejected
+        } else if self.review.is_done() {
+            Acceptance::Accepted
+        } else {
+            Acceptance::Checking
+        }
+    }
+
+    pub fn notes(&self, lang: Lang) -> Vec<DraftNote> {
+        let mut notes = Vec::new();
+        match &self.parsed {
+            Err(error) => notes.push(self.syntax_note(error.line, error.problem.text(lang))),
+            Ok(parsed) => {
+                if let Some(mistake) = &parsed.scenario.dial_mistake {
+                    notes.push(self.dial_note(mistake.notice().get(lang), lang));
+                }
+                notes.extend(self.flaw_notes(lang));
+            }
+        }
+        notes.extend(self.outcome_notes(lang));
+        notes.extend(self.translation_notes(lang));
+        notes
+    }
+
+    /// The section at which the form shows a note about `id`. A cause is shown at its step.
+    fn shown_section(&self, id: SectionId) -> SectionId {
+        match id {
+            SectionId::Tail(index) => self.draft.step_of_cause(index).map_or(id, SectionId::Step),
+            SectionId::Head | SectionId::Step(_) => id,
+        }
+    }
+
+    fn syntax_note(&self, line: usize, message: String) -> DraftNote {
+        let note = DraftNote::new(self.shown_section(self.draft.section_at_line(line)), message);
+        let wrong_line = self.text.split('\n').nth(line.saturating_sub(1)).unwrap_or_default();
+        if wrong_line.starts_with("dial ") {
+            note.with_remedy("editor-drop-dial", Remedy::DropDial)
+        } else {
+            note
+        }
+    }
+
+    fn dial_note(&self, parser_notice: &str, lang: Lang) -> DraftNote {
+        let message = match self.draft.unused_dial_placeholder() {
+            Some(placeholder) => text!(lang, "editor-dial-unused", placeholder),
+            None => parser_notice.to_owned(),
+        };
+        DraftNote::new(SectionId::Head, message).with_remedy("editor-drop-dial", Remedy::DropDial)
+    }
+
+    fn flaw_notes(&self, lang: Lang) -> Vec<DraftNote> {
+        let mut flaws = self.review.flaws();
+        // One note is enough for an `expect` section, because its remedy drops all of it.
+        flaws.dedup_by(|flaw, earlier| {
+            matches!(flaw.kind, FlawKind::UnmetExpectation(_))
+                && self.draft.section_at_line(flaw.line) == self.draft.section_at_line(earlier.line)
+        });
+        flaws.iter().map(|flaw| self.flaw_note(flaw, lang)).collect()
+    }
+
+    fn flaw_note(&self, flaw: &StoryFlaw, lang: Lang) -> DraftNote {
+        let line = flaw.line;
+        let section = self.draft.section_at_line(line);
+        let note = |sentence: String| {
+            let message = match (flaw.only_in, &self.parsed) {
+                (Some(release), Ok(parsed)) => {
+                    let release = parsed.scenario.release_name(release);
+                    text!(lang, "figure-said-of", release, sentence)
+                }
+                (None, _) | (_, Err(_)) => sentence,
+            };
+            DraftNote::new(section, message)
+        };
+
+        match &flaw.kind {
+            FlawKind::OtherCluster { first, name } => {
+                note(text!(lang, "editor-other-cluster", first, name))
+            }
+            FlawKind::Refused { command, answer } => {
+                let release = flaw.only_in.map(Release::name);
+                note(text!(lang, "editor-refused", command, reason = answer.get(lang)))
+                    .with_remedy("editor-expect-refusal", Remedy::ExpectRefusal { line, release })
+            }
+            FlawKind::UnmetCheck(check) => note(text!(lang, "editor-unmet-check", check))
+                .with_remedy("editor-drop-check", Remedy::DropCheck { line }),
+            FlawKind::UnmetExpectation(condition) => {
+                // An expectation is about the story's end, so it is shown at the last step.
+                let last_step = self.draft.steps().len().checked_sub(1);
+                let note = note(text!(lang, "editor-unmet-expectation", condition))
+                    .with_remedy("editor-drop-expectation", Remedy::DropExpectation { line });
+                DraftNote { section: last_step.map_or(section, SectionId::Step), ..note }
+            }
+            FlawKind::MissingSubject(message) => note(message.get(lang).to_owned())
+                .with_remedy("editor-reset-view", Remedy::ResetView { line }),
+            FlawKind::FalseVerdict(words) => {
+                note(text!(lang, "editor-false-verdict", verdict = words.get(self.draft.lang())))
+                    .with_remedy("editor-drop-verdict", Remedy::DropVerdict { line })
+            }
+        }
+    }
+
+    /// A note for each step that has the author's words, and has ended differently since.
+    fn outcome_notes(&self, lang: Lang) -> Vec<DraftNote> {
+        let mut notes = Vec::new();
+        for (index, (step, result)) in self.draft.steps().iter().zip(&self.results).enumerate() {
+            if let Some(before) = step.outdated_outcome(result) {
+                notes.push(DraftNote {
+                    section: SectionId::Step(index),
+                    message: text!(lang, "editor-outcome-changed", before, now = result.outcome),
+                    remedies: vec![("editor-confirm", Edit::ConfirmWords(index))],
+                });
+            }
+        }
+        notes
+    }
+
+    fn translation_notes(&self, lang: Lang) -> Vec<DraftNote> {
+        let mut notes = Vec::new();
+        for id in self.draft.section_ids() {
+            let translations = self.draft.outdated_translations(id);
+            if translations.is_empty() {
+                continue;
+            }
+            let old = translations.join(" / ");
+            let message = match self.draft.translation_lang() {
+                Lang::En => text!(lang, "editor-outdated-english", old),
+                Lang::Zh => text!(lang, "editor-outdated-chinese", old),
+            };
+            notes.push(
+                DraftNote::new(self.shown_section(id), message)
+                    .with_remedy("editor-drop-translation", Remedy::DropTranslations(id))
+                    .with_remedy("editor-keep-translation", Remedy::KeepTranslations(id)),
+            );
+        }
+        notes
+    }
+}
