@@ -431,6 +431,7 @@ mod one_verdict;
 mod own_cluster_drills;
 mod own_lessons;
 mod editor;
+mod editor_notes;
 mod exercise;
 mod exploring;
 mod fading;

@@ -41,3 +41,32 @@ fn a_story_is_acted_out_and_read_with_the_paging_keys_in_an_embed() -> Result<()
     wait_for_text(&browser, &id("headline"), "My story")?;
     ensure_no_errors(&browser)
 }
+
+#[test]
+fn a_story_with_a_problem_is_shared_only_after_its_remedy_and_deleting_asks() -> Result<()> {
+    let story = "scenario own\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.t\n\
+        step\ntitle en One\nlook all on 1\n    stop store 1\n    check running 1\n\
+        step\ntitle en Two\nlook all on 1\n    start store 1\n";
+    let link = scenario::file_to_link(story).map_err(|error| anyhow::anyhow!(error.text().en))?;
+    let browser = Browser::blank()?;
+    browser.visit(&format!("../course/?page=write#{link}"))?;
+
+    browser.test_id("share-story")?.click()?;
+    wait_for_text(&browser, &id("share-withheld"), "problems")?;
+    browser.test_id("share-story")?.click()?;
+    browser.test_id("editor-drop-check")?.click()?;
+    browser.test_id("share-story")?.click()?;
+    browser.test_id("copy-story-link")?;
+    browser.test_id("share-story")?.click()?;
+
+    // Step 2 has a title of the author's, which the solution cannot keep.
+    browser.test_id("editor-add-task")?.click()?;
+    let choose_step_2 = "const list = document.getElementById('task-from');
+        list.selectedIndex = 1;
+        list.dispatchEvent(new Event('change', { bubbles: true }));";
+    browser.execute(choose_step_2, &[])?;
+    browser.test_id("confirm-edit")?.click()?;
+    let chosen = "return document.getElementById('task-from').selectedOptions[0].text";
+    ensure!(browser.execute(chosen, &[])? == "The end of the story");
+    ensure_no_errors(&browser)
+}

@@ -1,17 +1,18 @@
-//! Stories that the page's editor makes of random runs: `figure` accepts them, and their form
-//! and their text agree.
+//! Stories that the page's editor makes of random runs, or of random edits of the library's:
+//! `figure` accepts what the editor does, and their form and their text agree.
 
 mod random {
     use std::rc::Rc;
 
-    use anyhow::Result;
+    use anyhow::{Context, Result};
     use course::author::{DraftField, StoryDraft};
     use page_model::Model;
     use page_model::choices::classroom::CoursePage;
+    use page_model::choices::classroom::editor::{Acceptance, Edit, EditorMsg, StoryEditor};
     use page_model::choices::share::{Address, AddressMsg};
     use page_model::messages::Msg;
     use page_model::runs::session::{AfterReplay, Session};
-    use scenario::{ClusterTarget, Request, Run, SavedRun, Scenario, Wait, library};
+    use scenario::{ClusterTarget, Releases, Request, Run, SavedRun, Scenario, Wait, library};
     use sim::prng::Prng;
     use view::guide::{AllowedActions, top_actions};
     use view::{EntityRef, Lang, Projector};
@@ -52,20 +53,30 @@ mod random {
         Ok(SavedRun { record: run.record().clone(), ..saved })
     }
 
-    /// The draft of a run, once the editor has played it.
-    fn draft_of(run: &SavedRun) -> StoryDraft {
+    /// The page with the editor of a run, once it has played the story.
+    fn open_editor(run: &SavedRun) -> Model {
         let SavedRun { scenario, record, .. } = start("own-cluster");
         let mut model =
             Model::from_session(Session::open(Rc::new(scenario), record, AfterReplay::default()));
         model.choices.classroom.page = Some(CoursePage::Overview);
         let address =
             Address { query: "?page=write".into(), fragment: run.to_link(), ..Address::default() };
-        model.update(Msg::Address(AddressMsg::Open(address)));
+        send(&mut model, Msg::Address(AddressMsg::Open(address)));
+        model
+    }
+
+    /// Handles a message, and plays all that follows from it.
+    fn send(model: &mut Model, msg: impl Into<Msg>) {
+        model.update(msg.into());
         while model.is_replaying() {
+            model.update(Msg::Frame(100.0));
             while model.work_slice() {}
             model.end_frame();
         }
-        model.choices.classroom.editor().expect("the address opens it").draft.clone()
+    }
+
+    fn editor(model: &Model) -> &StoryEditor {
+        model.choices.classroom.editor().expect("the address opens it")
     }
 
     /// The fields of the step at `index`, with the values that the parser finds for them.
@@ -110,7 +121,7 @@ mod random {
         for seed in seeds::sample(5, 100) {
             let random = &mut Prng::new(seed);
             let run = random_run(random)?;
-            let mut draft = draft_of(&run);
+            let mut draft = editor(&open_editor(&run)).draft.clone();
             let story = check_agreement(&draft)?;
 
             let text = draft.to_text();
@@ -122,7 +133,10 @@ mod random {
             let mut played = Run::from_releases(story.clone(), &story.releases, None)?;
             played.start_all_steps();
             played.finish_script();
-            assert!(played.now() <= run.record.until, "seed {seed}: a wait is longer: {text}");
+            // Rounding adds less than a second to a wait.
+            let line_count: usize = story.steps.iter().map(|step| step.lines.len()).sum();
+            let latest_end = run.record.until.after(line_count as u64 * 1_000);
+            assert!(played.now() <= latest_end, "seed {seed}: a wait is longer: {text}");
 
             let last = story.steps.len() - 1;
             let edits = [
@@ -137,6 +151,72 @@ mod random {
             }
             draft.move_step_up(if last > 1 { last } else { 0 });
             check_agreement(&draft)?;
+        }
+        Ok(())
+    }
+
+    /// An edit of the selected step or of the story's head, as the form offers it.
+    fn random_edit(editor: &StoryEditor, random: &mut Prng) -> Msg {
+        let index = editor.selected;
+        let set_field = |field, value: &str| Msg::from(EditorMsg::SetField(field, value.into()));
+        let commands = editor.field(DraftField::Commands(index));
+        let mut lines: Vec<&str> = commands.lines().collect();
+        lines.truncate(random.below(lines.len() + 1));
+
+        let first_release = editor.draft.releases().expect("the library names them")[0];
+        match random.below(9) {
+            0 | 1 => set_field(DraftField::Commands(index), &lines.join("\n")),
+            2 => set_field(DraftField::Wait(index), random.one_of(&["1s", "30s", "2m"])),
+            3 => set_field(DraftField::StepTitle(index), "My own words"),
+            4 => {
+                let command = random.one_of(&["stop store 1", "start store 1", "stop pd", "heal"]);
+                Edit::InsertStep(vec![command.to_owned()]).into()
+            }
+            5 => Edit::MoveUp.into(),
+            6 => Edit::JoinWithPrevious.into(),
+            7 if editor.draft.steps().len() > 1 => Edit::Delete.into(),
+            _ => Edit::SetReleases(Releases::one(first_release)).into(),
+        }
+    }
+
+    #[test]
+    fn figure_accepts_an_edited_library_story_exactly_if_the_editor_does() -> Result<()> {
+        let folder = Folder::new()?;
+        for seed in seeds::sample(2, 64) {
+            let random = &mut Prng::new(seed);
+            let mut model = open_editor(&start(seeds::choose(seed, library::incident_ids())));
+            for _ in 0..2 {
+                let index = random.below(editor(&model).draft.steps().len());
+                model.update(EditorMsg::Select(index).into());
+                let edit = random_edit(editor(&model), random);
+                model.update(edit);
+            }
+            send(&mut model, EditorMsg::EndTyping);
+
+            let run_figure = |model: &Model| -> Result<(bool, String)> {
+                let text = &editor(model).text;
+                folder.put("story.scn", text)?;
+                let (status, output) =
+                    crate::outcome(&mut folder.command("figure story.scn --single-file"));
+                let is_whole = status == Some(0) && !output.contains("The dial is left out");
+                Ok((is_whole, format!("seed {seed}: {output}\n{text}")))
+            };
+            if editor(&model).acceptance() == Acceptance::Rejected {
+                let (is_whole, context) = run_figure(&model)?;
+                assert!(!is_whole, "{context}");
+            }
+
+            // The buttons of the notes alone lead to a story that is accepted.
+            while let Some(note) = editor(&model).notes(Lang::En).into_iter().next() {
+                let before = editor(&model).draft.clone();
+                let remedy = note.remedies.first().map(|(_, edit)| edit.clone());
+                send(&mut model, remedy.with_context(|| format!("seed {seed}: {note:?}"))?);
+                let has_changed = editor(&model).draft != before;
+                assert!(has_changed, "seed {seed}: {note:?}");
+            }
+            assert_eq!(editor(&model).acceptance(), Acceptance::Accepted, "seed {seed}");
+            let (is_whole, context) = run_figure(&model)?;
+            assert!(is_whole && !context.contains("contradicts the verdict"), "{context}");
         }
         Ok(())
     }
