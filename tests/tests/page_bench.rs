@@ -400,8 +400,12 @@ fn opening_of_messages(browser: &Browser) -> Result<f64> {
 /// Edits a story of ten steps and five simulated minutes on the playground's cluster, in both
 /// releases, and then the longest story that the form shows, on a larger cluster.
 fn story_edit(browser: &Browser) -> Result<()> {
-    println!("story-edit\t{:.0} ms", edit_of_last_step(browser, &small_story_head()?, 10)?);
-    println!("story-edit-large\t{:.0} ms", edit_of_last_step(browser, LARGE_STORY_HEAD, 50)?);
+    println!("story-edit\t{:.0} ms", slowest_edit(browser, &small_story_head()?, 10)?);
+    println!("story-edit-large\t{:.0} ms", slowest_edit(browser, LARGE_STORY_HEAD, 50)?);
+
+    // No spare run waits before a step that lies further back, so the story plays from its start.
+    let select = "document.querySelector('[data-testid=draft-step-45]').click()";
+    println!("story-select-large\t{:.0} ms", slowest_picture(browser, &[select])?);
     Ok(())
 }
 
@@ -450,25 +454,51 @@ fn open_story_in_editor(browser: &Browser, head: &str, step_count: usize) -> Res
     }
     let link = scenario::file_to_link(&story).map_err(|error| anyhow::anyhow!(error.text().en))?;
     browser.visit(&format!("../course/?page=write#{link}"))?;
-    browser.test_id(&format!("draft-step-{step_count}"))?.click()?;
-    wait_for_text(browser, "[data-testid=headline]", &format!("Step {step_count}"))
+    select_step(browser, step_count)
 }
 
-/// The time from an edit of a story's last step until its picture is painted.
-fn edit_of_last_step(browser: &Browser, head: &str, step_count: usize) -> Result<f64> {
+fn select_step(browser: &Browser, number: usize) -> Result<()> {
+    browser.test_id(&format!("draft-step-{number}"))?.click()?;
+    wait_for_text(browser, "[data-testid=headline]", &format!("Step {number}"))
+}
+
+/// The longest time from an edit until its picture is painted. The first, the middle and the last
+/// step are each edited twice in a row, once the page has come to rest after selecting them.
+fn slowest_edit(browser: &Browser, head: &str, step_count: usize) -> Result<f64> {
     open_story_in_editor(browser, head, step_count)?;
-    let script = "const field = document.querySelector('[data-testid=editor-wait]');
+    let mut slowest_ms: f64 = 0.0;
+    for number in [1, step_count / 2, step_count] {
+        select_step(browser, number)?;
+        let edits = ["typeWait('31s')", "typeWait('32s')"];
+        slowest_ms = slowest_ms.max(slowest_picture(browser, &edits)?);
+    }
+    Ok(slowest_ms)
+}
+
+/// Runs each of the scripts in `actions` as soon as the editor has painted the picture of the one
+/// before. Returns the longest time that a picture took.
+fn slowest_picture(browser: &Browser, actions: &[&str]) -> Result<f64> {
+    let actions: Vec<String> = actions.iter().map(|action| format!("() => {action}")).collect();
+    let script = "const typeWait = wait => {
+            const field = document.querySelector('[data-testid=editor-wait]');
+            field.value = wait;
+            field.dispatchEvent(new Event('input', { bubbles: true }));
+        };
         const shown = () => document.querySelector('[data-testid=fingerprint-0]').textContent;
         return (async () => {
-            const before = shown(), start = performance.now();
-            field.value = '31s';
-            field.dispatchEvent(new Event('input', { bubbles: true }));
-            do await new Promise(requestAnimationFrame); while (shown() === before);
-            await painted();
-            return [performance.now() - start];
+            let slowest = 0;
+            for (const act of actions) {
+                const before = shown(), start = performance.now();
+                act();
+                do await new Promise(requestAnimationFrame); while (shown() === before);
+                await painted();
+                slowest = Math.max(slowest, performance.now() - start);
+            }
+            return [slowest];
         })();";
-    let [elapsed_ms] = measure(browser, script)?;
-    Ok(elapsed_ms)
+    let [slowest_ms] =
+        measure(browser, &format!("const actions = [{}]; {script}", actions.join(", ")))?;
+    Ok(slowest_ms)
 }
 
 /// Gives up after one command, which gets time to take effect before the verdict.

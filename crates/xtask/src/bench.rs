@@ -130,8 +130,9 @@ const BUDGETS: &[Budget] = &[
     Budget {
         row: "story-edit-large",
         description: "an edit of a story of 50 steps, 12 stores and 100 regions",
-        limit: "",
+        limit: "2000 ms",
     },
+    Budget { row: "story-select-large", description: "selecting its step 45", limit: "" },
     Budget { row: "story-file", description: "ten steps saved as one HTML file", limit: "3 s" },
     Budget { row: "story-file-large", description: "the same for 50 steps", limit: "3 s" },
     Budget { row: "page-memory", description: "memory: the incident in the page", limit: "64 MB" },
