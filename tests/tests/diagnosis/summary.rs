@@ -135,7 +135,7 @@ fn a_lost_majority_is_one_paragraph_with_one_command() {
     assert_eq!(report.matches("tiup cluster").count(), 1, "{report}");
     assert!(next(&report).starts_with("Next: Start store 1 or store 2, and no data is lost"));
     assert!(next(&report).contains("`--cure no-majority:2`. This cannot be undone"), "{report}");
-    assert!(report.contains("only their connection to PD has failed"), "{report}");
+    assert!(report.contains("merely lost their connection to PD"), "{report}");
 }
 
 #[test]

@@ -59,7 +59,7 @@ summary-also-down = { $count ->
     [one] { $stores } does not report to PD either
    *[other] { $stores } do not report to PD either
 }
-summary-may-serve = The stores without heartbeats may still be serving requests, if only their connection to PD has failed
+summary-may-serve = The stores without heartbeats may still be serving requests if they have merely lost their connection to PD
 summary-unnamed-tables = Before an unsafe recovery, add the table names to these files. `--full` shows how
 summary-cure = { $purpose } (`{ $flag }`)
 summary-cure-if = { $condition }: `{ $flag }`

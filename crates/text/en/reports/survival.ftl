@@ -104,7 +104,7 @@ survival-unjudged-summary-with = Not checked: placement rules, full disks, and {
     [one] one setting or section
    *[other] { $count } settings or sections
 } of this file
-survival-unjudged-rules = Placement rules and placement policies. A topology file does not include them, and they can move replicas away from where this table assumes them
+survival-unjudged-rules = Placement rules and placement policies. A topology file does not include them, and they can make PD place replicas differently than this table assumes
 survival-unjudged-disks = Full disks. If the stores in one location are full, PD may put several replicas of a Region into another location
 survival-unjudged-doubt = { $setting }. This setting may change where replicas go or whether writes commit. Each answer that it could make worse is shown as “Not known”
 survival-unjudged-harmless = Settings for leaders, timing, balance and disk space, which do not affect the table: { $settings }
