@@ -33,11 +33,13 @@ fn node_names(nodes: &[Node], names: StoreNames<'_>, lang: Lang) -> String {
 /// Names some links, such as `from TiKV 1 to TiFlash 503`.
 pub(crate) fn route(links: &Links, names: StoreNames<'_>, lang: Lang) -> String {
     let [from, to] = [&links.from, &links.to].map(|nodes| node_names(nodes, names, lang));
-    if links.both_ways {
-        text!(lang, "fault-route-between", from, to)
-    } else {
-        text!(lang, "fault-route", from, to)
+    if !links.both_ways {
+        return text!(lang, "fault-route", from, to);
     }
+
+    // The larger group comes first, because "TiKV 1 and 4 stores" reads as TiKV 1 and TiKV 4.
+    let (from, to) = if links.to.len() > links.from.len() { (to, from) } else { (from, to) };
+    text!(lang, "fault-route-between", from, to)
 }
 
 /// Says who cannot reach whom.
