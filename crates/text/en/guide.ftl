@@ -306,6 +306,7 @@ guide-more = More
 guide-open-region = Zoom in on this Region
 guide-slow-link = Messages to this store arrive late or not at all, so its replicas lag behind their leaders. Writes do not wait for this store as long as the other voters are a majority.
 guide-refused = Refused
+guide-partly-done = Took effect, then failed
 guide-refused-in = Refused in { $release }
 click-outside = Nothing changed in { $release }
 click-outside-run-in = Commands go only to { $release }. To change that, select Tools > Run in.

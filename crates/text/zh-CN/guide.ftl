@@ -244,6 +244,7 @@ guide-more = 更多
 guide-open-region = 近看这个 Region
 guide-slow-link = 发往这个 store 的消息会迟到或丢失，所以它的副本落后于 Leader。只要其他 Voter 构成多数派，写入就不会等它。
 guide-refused = 已拒绝
+guide-partly-done = 已生效，但随后报错
 guide-refused-in = 在 { $release } 中被拒绝
 click-outside = { $release } 中没有任何改变
 click-outside-run-in = 命令只在 { $release } 中执行。如需更改，请选择“工具” > “执行范围”。

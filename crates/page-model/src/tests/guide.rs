@@ -196,6 +196,21 @@ fn a_refusal_appears_at_the_click() {
 }
 
 #[test]
+fn a_scale_in_that_fails_after_it_took_effect_is_not_called_refused() {
+    let mut model = playground();
+    type_line(&mut model, "ALTER DATABASE shop SET TIFLASH REPLICA 1;");
+    type_line(&mut model, "cut 5 1,2,pd");
+    touch(&mut model, Part::Entity(EntityRef::Store(StoreId(502))));
+    send(&mut model, MenuMsg::TypeAhead("scale".to_owned()).into());
+    send(&mut model, MenuMsg::Choose(None).into());
+
+    let record = model.runs.run().clusters()[0].cluster.pd().stores().get(&StoreId(502));
+    assert_eq!(record.map(|record| record.state), Some(sim::store::StoreState::Offline));
+    let menu = model.choices.overlays.menu.expect("TiUP cannot reach store 5");
+    assert_eq!(menu.title, "Took effect, then failed");
+}
+
+#[test]
 fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
     let mut model = playground();
     touch(&mut model, Part::Stores(vec![StoreId(5), StoreId(503)]));

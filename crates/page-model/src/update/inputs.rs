@@ -365,6 +365,8 @@ impl Model {
             )
         };
         let writes = (0..run.clusters().len()).map(write_in).collect();
+        let is_done = |outcome: &ConsoleOutcome| *outcome == ConsoleOutcome::Done;
+        let has_effect = issued.is_some_and(|issued| issued.outcomes.iter().flatten().all(is_done));
 
         // If the input has caused an event worth seeing, time first stands still for it.
         let newest_first = run.clusters()[0].cluster.events().iter().rev();
@@ -383,17 +385,24 @@ impl Model {
 
         // `count_answer` returns the place of the click if this input belongs to a clicked action.
         if let Some(place) = self.choices.action.count_answer() {
-            self.show_refusal_at(place, answers);
+            self.show_refusal_at(place, answers, has_effect);
         }
     }
 
     /// If a cluster has refused a clicked action, says so at the click. A refusal by all clusters
-    /// also cancels the rest of the action.
-    fn show_refusal_at(&mut self, place: MenuAnchor, answers: &[ConsoleEntry]) {
+    /// also cancels the rest of the action. A command `has_effect` despite its error if the tool
+    /// fails halfway, as TiUP's `scale-in` does at a host that it cannot reach.
+    fn show_refusal_at(&mut self, place: MenuAnchor, answers: &[ConsoleEntry], has_effect: bool) {
         let is_refused = |entry: &ConsoleEntry| entry.kind == EntryKind::Refused;
         let Some(refusal) = answers.iter().find(|entry| is_refused(entry)) else { return };
-        let title = if answers.iter().all(is_refused) {
+        let is_refused_by_all = answers.iter().all(is_refused);
+        if is_refused_by_all {
             self.choices.action = ActionInProgress::default();
+        }
+
+        let title = if has_effect {
+            text!(self.choices.lang, "guide-partly-done")
+        } else if is_refused_by_all {
             text!(self.choices.lang, "guide-refused")
         } else {
             let release = self.state().cluster_name(refusal.cluster.unwrap_or_default());

@@ -41,7 +41,7 @@ pub struct ConsoleEntry {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryKind {
     Done,
-    /// It was refused: nothing has changed.
+    /// It was refused, or the tool has failed after a part of its work.
     Refused,
 }
 
