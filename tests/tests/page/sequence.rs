@@ -215,18 +215,13 @@ fn why_leads_to_the_fault_or_the_order_behind_a_message() {
 }
 
 #[test]
-fn the_exported_diagram_has_each_row() {
+fn the_exported_diagram_has_each_row_in_order() {
     let sequence = Played::after(ELECTION).sequence();
+
     let diagram = mermaid(&sequence, 0, 0..sequence.rows.len(), Lang::En);
-    assert!(
-        diagram.starts_with(
-            "sequenceDiagram\n    participant pd as PD\n    participant s1 as TiKV 1\n"
-        )
-    );
-    assert!(diagram.contains("    s1--xs2: 00:05 Heartbeats"), "{diagram}");
-    for arrow in sequence.arrows() {
-        assert!(diagram.contains(&words::label_with_fate(arrow, Lang::En.into())), "{diagram}");
-    }
+
+    // The rows of this election are recorded in `sequences.txt`.
+    tests::golden::compare("election.mmd", &diagram);
 }
 
 /// The texts that are cut short, leave the drawing, or overlap another.

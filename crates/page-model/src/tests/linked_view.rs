@@ -1,7 +1,7 @@
 //! A link shows what its sender saw, and a link or a reload keeps an action that was waiting.
 
-use scenario::{HandIn, OpenedRun};
-use view::scene::{Layer, ZoomLevel};
+use scenario::{HandIn, OpenedRun, Problem};
+use view::scene::{Layer, Layers, ZoomLevel};
 
 use super::guide::watch;
 use super::tab::MemoryArea;
@@ -39,6 +39,12 @@ fn reload(model: &mut Model) -> Model {
     reloaded
 }
 
+/// The view, its layers and the clusters that it shows.
+fn picture(model: &Model) -> (ZoomLevel, Layers, Vec<usize>) {
+    let focus = model.shown.focus();
+    (focus.scene.zoom, focus.scene.layers, focus.panels.clone())
+}
+
 fn assert_link_shows_the_same(sender: &mut Model) {
     send(sender, Msg::SetPlaying(false));
     replay(sender);
@@ -48,8 +54,7 @@ fn assert_link_shows_the_same(sender: &mut Model) {
 
     let screen = |model: &Model| {
         let focus = model.shown.focus();
-        let picture = (focus.scene.zoom, focus.scene.layers, focus.panels.clone());
-        (picture, focus.subject, focus.moment, model.shown.narration().headline.clone())
+        (picture(model), focus.subject, focus.moment, model.shown.narration().headline.clone())
     };
     assert_eq!(screen(&receiver), screen(sender));
 }
@@ -111,8 +116,12 @@ fn a_link_opens_in_each_view_with_its_layers() {
         ViewMsg::ToggleBoth,
         ViewMsg::OneRegion,
     ] {
+        let before = picture(&sender);
+
         send(&mut sender, msg.into());
+
         assert_link_shows_the_same(&mut sender);
+        assert_ne!(picture(&sender), before);
     }
 }
 
@@ -243,19 +252,18 @@ fn an_answer_carries_no_waiting_action() {
 #[test]
 fn a_waiting_command_for_a_missing_cluster_is_refused() {
     let file = front_page().runs.saved_run().to_file();
-    let opened = |line: &str| {
-        OpenedRun::from_file(
-            "run",
-            &format!(
-                "{file}    {line}
-"
-            ),
-        )
+    let open_with = |line: &str| OpenedRun::from_file("run", &format!("{file}    {line}\n"));
+    let refusal = |line: &str| {
+        let error = open_with(line).expect_err(line).error;
+        assert_eq!(error.line, file.lines().count() + 1, "{line}");
+        error.problem
     };
 
-    assert!(opened("then in b stop store 1").is_ok());
-    assert!(opened("then in c stop store 1").is_err());
-    assert!(opened("then step 2").is_err());
+    let accepted = open_with("then in b stop store 1").expect("the run has two clusters");
+    assert_eq!(accepted.screen.waiting.len(), 1);
+    assert_eq!(refusal("then in c stop store 1"), Problem::NoSuchCluster(2));
+    let problem = refusal("then step 2");
+    assert!(matches!(&problem, Problem::NoCommand { word, .. } if word == "step"), "{problem}");
 }
 
 #[test]
