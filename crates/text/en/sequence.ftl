@@ -41,7 +41,7 @@ message-change-leave-joint = leave the joint state
 ## Between a leader and PD
 message-leads = I lead in term { $term }
 message-voters = Voters on stores { $voters }
-message-voters-and-learners = Voters: stores { $voters }. Learners: stores { $learners }
+message-voters-and-learners = Voters: stores { $voters }. Learners: { $learners }
 message-joint = Changing the voters to stores { $voters }
 message-new-range = New range, version { $version }
 message-down-peers = Replicas down on store { $stores }
@@ -63,7 +63,7 @@ message-plan-report = Plan: only send a report
 message-plan-force = Plan: lead without a majority
 message-plan-exit = Plan: end forced leadership, report
 message-plan-destroy = Plan: destroy your replica
-message-plan-demote = Plan: demote failed members on store { $stores }
+message-plan-demote = Plan: demote stores { $stores }
 message-plan-demote-none = Plan: demote failed members (empty list)
 message-plan-create = Plan: create an empty Region
 

@@ -41,7 +41,7 @@ message-change-leave-joint = 退出 joint 状态
 ## Between a leader and PD
 message-leads = 我是任期 { $term } 的 Leader
 message-voters = Voter：store { $voters }
-message-voters-and-learners = Voter：store { $voters }；Learner：store { $learners }
+message-voters-and-learners = Voter：store { $voters }；Learner：{ $learners }
 message-joint = joint 状态，结束后的 Voter 为 { $voters }
 message-new-range = 新的范围，version { $version }
 message-down-peers = 失联的成员：store { $stores }
@@ -63,7 +63,7 @@ message-plan-report = 计划：只需上报
 message-plan-force = 计划：没有多数派也要担任 Leader
 message-plan-exit = 计划：退出强制 Leader 并上报
 message-plan-destroy = 计划：销毁你的副本
-message-plan-demote = 计划：降级 store { $stores } 上的故障成员
+message-plan-demote = 计划：降级 store { $stores }
 message-plan-demote-none = 计划：降级故障成员，列表为空
 message-plan-create = 计划：创建空的 Region
 

@@ -16,7 +16,7 @@ fn a_decision_leads_to_messages_that_the_keyboard_selects() -> Result<()> {
     playground::open(&browser)?;
     playground::skip_to_contrast(&browser)?;
     browser.click_at(&part(1, "decision:0"))?;
-    wait_for_text(&browser, DRAWN, "Plan: demote failed members on 1, 2, 502, 503")?;
+    wait_for_text(&browser, DRAWN, "Plan: demote TiKV 1, 2, TiFlash 502, 503")?;
 
     // The plans that differ are in the sixth row, below the box of PD's decision.
     browser.focus("[data-world='1'] [data-target^='message:3:']")?;

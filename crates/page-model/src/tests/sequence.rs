@@ -127,12 +127,12 @@ fn a_decision_leads_to_the_plans_that_differ() {
     let mut model = tour_at_contrast();
     click_picture(&mut model, 0, ClickTarget::Decision(0));
     assert!(
-        labels(&model, 0).contains(&"Plan: demote failed members on 1, 2, 502".to_owned()),
+        labels(&model, 0).contains(&"Plan: demote TiKV 1, 2, TiFlash 502".to_owned()),
         "{:?}",
         labels(&model, 0)
     );
 
-    select(&mut model, 1, "Plan: demote failed members on 1, 2, 502, 503");
+    select(&mut model, 1, "Plan: demote TiKV 1, 2, TiFlash 502, 503");
     let card = &model.shown.sequence().card.as_ref().expect("it is selected").message;
     let values = card.fields.iter().flat_map(|field| &field.values);
     let differing: Vec<&str> =
@@ -202,13 +202,13 @@ fn a_link_shows_the_rows_and_the_card_that_its_sender_saw() {
 fn share_exports_the_messages_of_the_chosen_release() {
     let mut model = tour_at_contrast();
     click_picture(&mut model, 0, ClickTarget::Decision(0));
-    for (cluster, stores) in [(0, "1, 2, 502"), (1, "1, 2, 502, 503")] {
+    for (cluster, stores) in [(0, "502"), (1, "502, 503")] {
         send(&mut model, Msg::Share(ShareMsg::SetExportCluster(cluster)));
         let update = model.update(Msg::Share(ShareMsg::Export(ExportFormat::Mermaid)));
         let [Effect::Download { text, .. }] = update.effects.as_slice() else {
             panic!("it saves: {:?}", update.effects);
         };
-        assert!(text.contains(&format!("Plan: demote failed members on {stores}\n")), "{text}");
+        assert!(text.contains(&format!("Plan: demote TiKV 1, 2, TiFlash {stores}\n")), "{text}");
     }
 }
 
