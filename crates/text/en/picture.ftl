@@ -153,7 +153,7 @@ picture-transfer = Take over
 
 ## PD
 
-picture-pd-is = the scheduler,
+picture-pd-is = (scheduler)
 picture-pd-lists = lists the members
 picture-pd-lists-members-of = lists the members of Region { $region }
 picture-pd-lists-addresses = lists the addresses

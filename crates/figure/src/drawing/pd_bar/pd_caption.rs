@@ -67,7 +67,7 @@ impl Caption {
         Caption { in_gutter, wordings }
     }
 
-    /// "the scheduler, lists the members". If it `names_region`, the line above the bar is "lists
+    /// "(scheduler) lists the members". If it `names_region`, the line above the bar is "lists
     /// the members of Region 60". That is for a panel with a release: an earlier one has introduced
     /// PD, and this one's footer has the release in place of the Region's name.
     fn for_members(region: RegionId, names_region: bool, lang: Lang) -> Caption {
