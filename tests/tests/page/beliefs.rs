@@ -64,7 +64,7 @@ fn the_inspectors_tell_a_replaced_leaders_role_as_its_belief() {
 
     let summary = Summary::new(Tab::Store, play.cluster(), &play.view, focus, Lang::En);
     let sentence = summary.expect("a store is chosen").sentence;
-    let belief = format!("leader of 0 of them. It still thinks it leads {} Region", believed.len());
+    let belief = format!("leads 0 of them. It still thinks it leads {} Region", believed.len());
     assert!(sentence.contains(&belief), "{sentence}");
     assert_eq!(first_cell(Tab::Store, "leader"), "0");
     let listed = first_cell(Tab::Store, "still thinks it leads");

@@ -184,7 +184,7 @@ mod slow {
         for (step, words) in [
             (ending, "PD lists the stores"),
             (ending, "No record"),
-            (ending, "left the dead learner listed"),
+            (ending, "did not remove the dead learner"),
             (ending, "stock ✕ TiFlash"),
             (ending, "stock ✓ TiFlash"),
             (lookups, " times"),

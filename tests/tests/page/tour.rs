@@ -236,7 +236,11 @@ fn the_third_act_holds_the_change_back_and_repairs_the_table() {
         assert_shows(&beats[0][0], &["Members of Region 60", "502 Tombstone 5 5 503 503"], pause);
         assert_shows(&beats[1][0], &["502 No record 5 5 503 503"], pause);
         assert_shows(&beats[2][0], &["Hangs", "Dead"], pause);
-        assert_shows(&beats[2][1], &["Warned", "no record of 502, and 503 is dead"], pause);
+        assert_shows(
+            &beats[2][1],
+            &["Warned", "no record of TiFlash 502, and TiFlash 503 is dead"],
+            pause,
+        );
         let is_check_frame = |item: &&figure::drawing::DrawingItem| {
             matches!(item.shape, Shape::Box(..)) && item.colors().eq([Color::Warn])
         };

@@ -1,4 +1,4 @@
-//! Statements of change, such as "TiKV 5 leads now", and the reasons of repairs.
+//! Statements of change, such as "TiKV 5 is the leader now", and the reasons of repairs.
 //!
 //! A state does not tell whether it is new: a store that leads may have led for an hour. So these
 //! words need an [`ObservedChange`] or an [`ObservedReturn`]. Only [`RecentEvents`] builds these,

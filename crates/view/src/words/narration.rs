@@ -374,7 +374,7 @@ mod tests {
         let peer = Peer { id: PeerId(52902), store: StoreId(503), role: PeerRole::Learner };
         let ignored = E::OrphanIgnored { region: RegionId(52894), peer };
         let fixed = describe_fixed(&ignored, &Release::V8_5_8.behaviors(), Lang::En);
-        assert!(fixed.is_some_and(|text| text.contains("includes learner 52902")));
+        assert!(fixed.is_some_and(|text| text.contains("lists learner 52902")));
         assert_eq!(describe_fixed(&ignored, &Release::V8_5_2.behaviors(), Lang::En), None);
     }
 

@@ -151,7 +151,7 @@ fn the_incident_ends_with_its_last_step_and_diverges_in_one_region_of_both_relea
         model.shown.narration().headline,
         "The releases diverge: 8.5.2 keeps 2 dead learners as members."
     );
-    assert!(model.shown.narration().sentence.ends_with("began at 02:05, and is shown at 02:23."));
+    assert!(model.shown.narration().sentence.ends_with("began at 02:05 and is shown at 02:23."));
     let markers = model.runs.current.timeline().markers().iter();
     let marked = markers.filter(|marker| marker.kind == MarkerKind::Divergence);
     assert_eq!(marked.map(|marker| marker.at.0 / 1_000).collect::<Vec<_>>(), [125]);

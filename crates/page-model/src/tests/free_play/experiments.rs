@@ -149,7 +149,7 @@ fn a_failing_lookup_leads_to_its_fix_and_to_the_risk_of_that() {
     for (release, words) in [
         (Release::Proposed, "keeps asking too, as long as a Region has a member on TiKV 2."),
         (Release::V8_5_5, "8.5.5 has no fix for that"),
-        (Release::V8_5_7, "blacklisted TiKV 2, and stopped asking. △ In 8.5.7"),
+        (Release::V8_5_7, "blacklisted TiKV 2 and stopped asking. △ In 8.5.7"),
     ] {
         send(&mut model, ComparisonMsg::Choose(release).into());
         replay(&mut model);

@@ -19,7 +19,7 @@ fn an_inspector_answers_in_one_sentence_for_both_releases() {
             "With 1 of 3 voters working, there is no majority",
         ),
         (&["switch 1", "switch 2"], Tab::Tables, "as ready, but some queries fail."),
-        (&["switch 1"], Tab::Store, "It is stopped, and PD shows it as Disconnected."),
+        (&["switch 1"], Tab::Store, "The store is stopped, and PD shows it as Disconnected."),
     ];
     for (lines, tab, expected) in cases {
         let summaries = lab_after(lines, tab).shown.panel().inspector.summaries.clone();
@@ -109,7 +109,10 @@ fn a_running_store_names_its_fault_first() {
         let summaries = lab_after(&[action], Tab::Store).shown.panel().inspector.summaries.clone();
 
         let (_, summary) = &summaries[0];
-        assert!(summary.sentence.starts_with(&format!("It has a problem: {fault}")), "{summary:?}");
+        assert!(
+            summary.sentence.starts_with(&format!("The store has a problem: {fault}")),
+            "{summary:?}"
+        );
     }
 }
 

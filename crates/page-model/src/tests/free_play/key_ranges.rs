@@ -105,7 +105,7 @@ fn the_headline_tells_of_the_drawn_table_and_a_line_of_the_others() {
     assert!(!isolated.contains("hibernates"), "{isolated}");
 
     let stopped = words(&after_in("Key ranges", &["switch 1"]));
-    assert!(stopped.contains("leads now, and writes go on."), "{stopped}");
+    assert!(stopped.contains("is the leader now, and writes go on."), "{stopped}");
 
     // With several of its Regions in trouble, the picture shows what the whole cluster suffers.
     let failed = words(&after_in("Key ranges", &["replica 1 > Split", FAIL_ZONE]));

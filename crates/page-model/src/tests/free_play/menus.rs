@@ -30,7 +30,7 @@ fn unsafe_recovery_first_says_that_nothing_needs_it() {
 
     visitor.choose("Run unsafe recovery anyway");
     visitor.watch();
-    assert!(visitor.transcript.contains("Recovery has finished"), "{}", visitor.transcript);
+    assert!(visitor.transcript.contains("Unsafe recovery has finished"), "{}", visitor.transcript);
 }
 
 #[test]

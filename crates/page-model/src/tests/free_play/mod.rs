@@ -33,7 +33,7 @@ fn undo_and_scrubbing_show_the_episode_of_their_moment() {
     let mut visitor = after(&["switch 1"]);
     let (outcome, moment) =
         (visitor.model.shown.narration().headline.clone(), visitor.model.runs.frame.at);
-    assert!(outcome.ends_with("leads now, and writes go on."), "{outcome}");
+    assert!(outcome.ends_with("is the leader now, and writes go on."), "{outcome}");
     visitor.act("switch 502");
     let model = &mut visitor.model;
     assert_ne!(model.shown.narration().headline, outcome);
@@ -294,7 +294,11 @@ fn without_the_slow_link_the_recovery_ends_with_why_the_bug_did_not_strike() {
         after(&["link 5 > Restore the link", "Fail something > Fail zone dc1", "Unsafe recovery"]);
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, "Writes work again, and the bug did not occur.");
-    assert!(narration.sentence.contains("ahead of the last voter"), "{}", narration.sentence);
+    assert!(
+        narration.sentence.contains("newer writes than the last voter"),
+        "{}",
+        narration.sentence
+    );
 }
 
 mod slow {
@@ -441,6 +445,6 @@ fn a_store_in_a_new_zone_says_why_pd_does_not_spread_the_voters() {
 
         let told = visitor.transcript;
         assert!(told.contains("TiKV 6"), "{told}");
-        assert_eq!(told.contains("only if location-labels is set"), is_told, "{told}");
+        assert_eq!(told.contains("because location-labels is not set"), is_told, "{told}");
     }
 }

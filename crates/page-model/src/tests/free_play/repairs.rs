@@ -23,7 +23,7 @@ fn dead_learners_are_counted_and_the_last_voter_is_not_given_up() {
     visitor.act("switch 5");
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, "TiKV 5 stopped: it had the only voter, so writes stop.");
-    assert!(narration.sentence.ends_with("most of the voters. Start TiKV 5 again."));
+    assert!(narration.sentence.ends_with("a majority of the voters. Start TiKV 5 again."));
 }
 
 #[test]
