@@ -359,7 +359,7 @@ mod tests {
         assert_eq!(ids(&report.upgrades[0].fixes), ["tikv-19980"]);
         assert_eq!(ids(&report.upgrades[0].brings), ["tikv-17875", "cache-masks-the-change"]);
         let warning = &report.details(Lang::En)[2];
-        assert!(warning.starts_with("But 8.5.8 is affected by 2 other incidents"), "{warning}");
+        assert!(warning.starts_with("Upgrading to 8.5.8 exposes you to 2 other"), "{warning}");
     }
 
     #[test]

@@ -32,8 +32,8 @@ affected-lts-fixes = { $count ->
    *[other] The newest LTS release, { $release }, fixes { $count } of them.
 }
 affected-upgrade-brings = { $count ->
-    [one] But { $release } is affected by one other incident: { $titles }.
-   *[other] But { $release } is affected by { $count } other incidents: { $titles }.
+    [one] Upgrading to { $release } exposes you to another incident: { $titles }.
+   *[other] Upgrading to { $release } exposes you to { $count } other incidents: { $titles }.
 }
 affected-without-fix = { $count ->
     [one] One of the incidents that affect { $release } has no fix in any LTS release.
