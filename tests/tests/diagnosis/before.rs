@@ -267,8 +267,8 @@ fn a_command_that_tiup_refuses_or_abandons_is_not_safe() {
                   pd-ctl store remove-tombstone";
     for (history, command, safety, words) in [
         ("wait 1s", "upgrade prod v8.5.8 --offline", Unsafe, "for a stopped cluster"),
-        (down, "reload prod -R tikv", Unsafe, "abandons"),
-        (down, "upgrade prod v8.5.8", Unsafe, "abandons"),
+        (down, "reload prod -R tikv", Unsafe, "aborts"),
+        (down, "upgrade prod v8.5.8", Unsafe, "aborts"),
         (deleted, "reload prod", Unsafe, "is a Tombstone"),
         (deleted, "upgrade prod v8.5.8", Unsafe, "is a Tombstone"),
         (deleted, "scale-in prod -N tikv-5:20160", Unknown, "fails without `--force`"),
