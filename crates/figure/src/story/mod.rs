@@ -44,6 +44,7 @@ use view::scene::Scene;
 use view::sequence::Sequence;
 use view::state::replicas::{ReplicaStatus, ReplicasByTable, StoreSummary};
 use view::why::{CausePath, Question};
+use view::words::names::{Naming, store_hosts};
 use view::words::narration::TableNames;
 use view::words::phrases;
 use view::{ClusterView, Projector};
@@ -666,21 +667,23 @@ impl StoryTask {
     fn new(scenario: &Scenario, exercise: &Exercise) -> StoryTask {
         let mut run = new_run(scenario, &scenario.releases[..1]);
         run.play_to_exercise();
+        let hosts = store_hosts(&Projector::default().project(&run.clusters()[0].cluster));
 
         StoryTask {
             is_early: exercise.before_step.is_some(),
             title: exercise.title.clone(),
-            goals: Text::from_fn(|lang| goals_sentence(exercise, lang)),
+            goals: Text::from_fn(|lang| goals_sentence(exercise, hosts.naming(lang))),
             address: lab_address(scenario, run.record()),
         }
     }
 }
 
 /// The text that lists an exercise's goals, each as a sentence.
-fn goals_sentence(exercise: &Exercise, lang: Lang) -> String {
+fn goals_sentence(exercise: &Exercise, naming: Naming<'_>) -> String {
+    let lang = naming.lang;
     let mut sentences = Vec::new();
     for check in &exercise.goals {
-        let goal = phrases::describe_goal(&check.condition, check.holds, lang.into());
+        let goal = phrases::describe_goal(&check.condition, check.holds, naming);
         sentences.push(text!(lang, "exercise-goal-sentence", goal));
     }
     text!(lang, "exercise-goal", goals = sentences.join(" "))
