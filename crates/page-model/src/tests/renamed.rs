@@ -1,7 +1,10 @@
 //! Share leaves out the names of a user's cluster, unless the user keeps them.
 
+use std::mem::{Discriminant, discriminant};
+
 use scenario::{OpenedRun, SavedRun, Scenario};
 use sim::prng::Prng;
+use sim::{EventId, EventKind};
 
 use super::course_tab::CourseTab;
 use super::tab::{MemoryArea, Tab};
@@ -174,8 +177,10 @@ fn assert_names(outputs: &[Output]) {
     }
 }
 
-fn fingerprint(run: &Run) -> u64 {
-    run.clusters()[0].cluster.fingerprint()
+/// The time, the kind and the causes of each event. A fingerprint would include the labels' names.
+fn history(run: &Run) -> Vec<(Millis, Discriminant<EventKind>, Vec<EventId>)> {
+    let events = run.clusters()[0].cluster.events().iter();
+    events.map(|event| (event.at, discriminant(&event.kind), event.causes.clone())).collect()
 }
 
 fn keep_names(tab: &mut Tab, keeps_names: bool) {
@@ -198,7 +203,7 @@ mod random {
             assert_no_names(&dialog_outputs(&mut tab.model));
             let opened = OpenedRun::from_link(&tab.model.choices.share.link).expect("it opens");
             let run = Run::replay(opened.saved.scenario, &opened.saved.record).expect("it fits");
-            assert_eq!(fingerprint(&run), fingerprint(tab.model.runs.run()), "seed {seed}");
+            assert!(history(&run) == history(tab.model.runs.run()), "seed {seed}");
             assert_eq!(opened.outcome.expect("the link has one").notice(&run), None);
 
             keep_names(&mut tab, true);
@@ -217,7 +222,7 @@ mod random {
             let story = SavedRun::from_link(&link).expect("it opens").scenario;
             let mut run = Run::with_story_queued(story);
             run.finish_script();
-            fingerprint(&run)
+            history(&run)
         };
         for seed in seeds::sample(3, 20) {
             let mut tab = SeededCluster::new(seed).in_editor();
@@ -226,7 +231,7 @@ mod random {
 
             tab.send(OutputMsg::KeepNames(true));
             assert_names(&editor_outputs(&mut tab));
-            assert_eq!(renamed_ending, ending(&tab), "seed {seed}");
+            assert!(renamed_ending == ending(&tab), "seed {seed}");
         }
     }
 }

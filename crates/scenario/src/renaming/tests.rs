@@ -1,3 +1,5 @@
+use std::mem::discriminant;
+
 use super::*;
 use crate::run::ClusterTarget;
 
@@ -48,7 +50,7 @@ fn the_cluster_gets_plain_names() {
         store 5 tikv label host host-3 label label1 label1-2 zone zone-3 address tikv-5:20160
         store 6 tiflash label engine tiflash zone zone-2 address tiflash-6:3930
         table 101 db1.table2
-        table 102 db1.table1 tiflash 1"#]]
+        table 102 db1.table1 tiflash 1 available"#]]
     .assert_eq(&lines.join("\n"));
 }
 
@@ -126,7 +128,7 @@ pd-ctl store label 5 zone=b
 ssh pay-kv-a1.fra.example.net sudo systemctl stop tikv-20161
 ssh pay-kv-z9.fra.example.net sudo systemctl stop tikv-20160
 ssh pay-kv-b1.fra.example.net cat tikv.log | grep pay-kv-a1
-tikv-ctl --db /data/pay-prod/db ldb
+tikv-ctl --db /data/pay-prod/db raft region --all-regions
 tiup cluster restart pay-prod -N pay-kv-c1.fra.example.net:20160
 tiup cluster scale-in pay-prod -N pay-pd-a1.fra.example.net:2379
 tiup cluster scale-in pay-prod -N pay-flash.fra.example.net:9000 --force
@@ -160,8 +162,11 @@ fn a_renamed_run_has_no_name_and_ends_alike() {
         outcomes.map(|outcome| matches!(outcome, Some(crate::ConsoleOutcome::Refused(_)))).collect()
     };
     assert_eq!(refusals(&replayed), refusals(&run), "{file}");
-    assert_eq!(
-        replayed.clusters()[0].cluster.fingerprint(),
-        run.clusters()[0].cluster.fingerprint()
-    );
+
+    // A cluster's fingerprint would include the names of its labels and policies.
+    let history = |run: &Run| -> Vec<_> {
+        let events = run.clusters()[0].cluster.events().iter();
+        events.map(|event| (event.at, discriminant(&event.kind), event.causes.clone())).collect()
+    };
+    assert!(history(&replayed) == history(&run), "{file}");
 }
