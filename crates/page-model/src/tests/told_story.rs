@@ -78,7 +78,7 @@ fn the_address_follows_the_reader_so_that_a_reload_keeps_the_step() {
     let mut model = reader(&link());
     for (msg, headline) in pages {
         let address = turn_page(&mut model, msg);
-        let moment = model.runs.shown_at();
+        let moment = model.runs.run().now();
 
         model = reader(&address);
 
