@@ -71,9 +71,10 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
                         { lang.text("share-copy-link") }
                     </button>
                     { embed_button(shared, &editor.posters, lang) }
+                    // The menu stays open, so that the button shows that the file is being made.
                     <button type="button" data-testid="save-story-html"
                         aria-disabled={editor.packed_file_name.is_some().then_some("true")}
-                        onclick={send_from_dropdown(send, save_html.into())}>
+                        onclick={send_on_event(send, save_html.into())}>
                         { lang.text("editor-save-html") }
                     </button>
                 }
