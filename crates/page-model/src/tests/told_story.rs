@@ -104,3 +104,16 @@ fn the_arrows_turn_the_pages_except_in_the_lab() {
 
     assert_eq!(paging_keys(&model), ["PageUp", "PageDown"]);
 }
+
+#[test]
+fn an_embed_that_a_reader_makes_has_the_storys_title() {
+    let mut model = reader(&link());
+    turn_page(&mut model, TourMsg::NextStep);
+
+    send(&mut model, Msg::Share(ShareMsg::Show));
+
+    let pictures = model.choices.share.pictures.as_ref().expect("nothing has to be renamed");
+    for poster in &pictures.posters {
+        assert!(poster.contains(">Two stores fail<"), "{poster}");
+    }
+}

@@ -27,6 +27,9 @@ impl Model {
         page.choices.lang = self.choices.lang;
         page.choices.mode = self.choices.mode;
         page.choices.screen.scene_box = self.choices.screen.scene_size();
+        if self.state().is_reading_story() {
+            page.runs.told_story = Some(page.runs.current.scenario.clone());
+        }
         page.restore_screen(renamed.screen);
         self.renamed_page = Some(Box::new(page));
         self.choices.share.pictures = None;

@@ -110,14 +110,16 @@ impl Model {
         }
     }
 
-    /// Static pictures of this page's scene, without a heading or a caption.
+    /// Static pictures of this page's scene. Only the posters of a story have a heading, its title.
     pub(super) fn share_pictures(&self) -> SharePictures {
         let draw = |size| self.shown.still_drawing(self.state(), size);
         let is_narrow = self.choices.screen.scene_size().is_some_and(|size| size.width < 480);
+        let is_story = self.state().is_reading_story();
+        let title = if is_story { self.runs.current.scenario.title.get(self.choices.lang) } else { "" };
         SharePictures {
             preview: Rc::new(draw(if is_narrow { NARROW_PREVIEW_SIZE } else { PREVIEW_SIZE })),
             posters: POSTER_SIZES
-                .map(|(width, height)| svg_file("", "", &draw(Size::new(width, height)))),
+                .map(|(width, height)| svg_file(title, "", &draw(Size::new(width, height)))),
         }
     }
 

@@ -203,6 +203,7 @@ fn embed_button(model: &Model) -> Html {
         <button type="button" class="share-embed" aria-haspopup="dialog"
             disabled={share.pictures.is_none()}
             data-embed={share.scenario_id.clone()} data-run={run.to_owned()}
+            data-steps={model.state().is_reading_story().then_some("")}
             data-wide={wide} data-narrow={narrow}
             data-en={share.title.get(Lang::En).to_owned()}
             data-zh={share.title.get(Lang::Zh).to_owned()}>
