@@ -115,7 +115,8 @@ impl Model {
         let draw = |size| self.shown.still_drawing(self.state(), size);
         let is_narrow = self.choices.screen.scene_size().is_some_and(|size| size.width < 480);
         let is_story = self.state().is_reading_story();
-        let title = if is_story { self.runs.current.scenario.title.get(self.choices.lang) } else { "" };
+        let title =
+            if is_story { self.runs.current.scenario.title.get(self.choices.lang) } else { "" };
         SharePictures {
             preview: Rc::new(draw(if is_narrow { NARROW_PREVIEW_SIZE } else { PREVIEW_SIZE })),
             posters: POSTER_SIZES
