@@ -321,19 +321,6 @@ fn tab_enters_a_lessons_picture_at_the_part_to_select() -> Result<()> {
 }
 
 #[test]
-fn a_reload_keeps_the_debrief_of_a_drill() -> Result<()> {
-    let browser = Browser::blank()?;
-    browser.visit("../course/?ticket=5")?;
-    browser.test_id("finish-drill")?.click()?;
-    let verdict = text_of(&browser, &id("debrief"))?;
-
-    reload(&browser)?;
-
-    wait_for_text(&browser, &id("debrief"), &verdict)?;
-    ensure_no_errors(&browser)
-}
-
-#[test]
 fn the_lab_only_offers_a_lesson_that_was_left() -> Result<()> {
     let browser = Browser::blank()?;
     browser.visit("../course/?lesson=cluster-parts")?;

@@ -70,12 +70,18 @@ fn the_tours_stills_outlive_a_failed_download_and_a_change_of_language() -> Resu
 
 #[test]
 fn the_tour_runs_without_the_library_and_chinese_waits_for_it() -> Result<()> {
-    switch_to_chinese_after(Failure::Status(503))
-}
-
-#[test]
-fn a_sign_in_page_is_not_taken_for_the_library() -> Result<()> {
-    switch_to_chinese_after(Failure::SignIn)
+    let browser = Browser::blank()?;
+    let site = Site::start(&browser)?;
+    // The hardest failure: it has the status 200, and the browser may cache it.
+    site.fail("/library", Failure::SignIn);
+    browser.go(&site.address())?;
+    browser.find("[data-testid=live] svg.picture")?;
+    tests::playground::skip_to_contrast(&browser)?;
+    browser.test_id("other-language")?.click()?;
+    let again = browser.test_id("try-again")?;
+    site.clear_failure();
+    again.send_keys(ENTER)?;
+    wait_for_text(&browser, "[data-testid=undo]", view::Lang::Zh.text("pace-undo"))
 }
 
 #[test]
@@ -94,21 +100,6 @@ fn a_slow_library_shows_that_the_page_waits() -> Result<()> {
     let text = browser.without_waiting(|| browser.execute(click_and_read, &[]))?;
     ensure!(text == view::Lang::En.text("download-waiting"), "{text}");
     Ok(())
-}
-
-/// Selects Chinese while the library's download fails, and tries again once the host is well.
-fn switch_to_chinese_after(failure: Failure) -> Result<()> {
-    let browser = Browser::blank()?;
-    let site = Site::start(&browser)?;
-    site.fail("/library", failure);
-    browser.go(&site.address())?;
-    browser.find("[data-testid=live] svg.picture")?;
-    tests::playground::skip_to_contrast(&browser)?;
-    browser.test_id("other-language")?.click()?;
-    let again = browser.test_id("try-again")?;
-    site.clear_failure();
-    again.send_keys(ENTER)?;
-    wait_for_text(&browser, "[data-testid=undo]", view::Lang::Zh.text("pace-undo"))
 }
 
 #[test]

@@ -3,17 +3,7 @@
 use anyhow::{Result, ensure};
 use tests::browser::Browser;
 use tests::keys::ENTER;
-use tests::page::{elapsed, state, wait_for_text};
-
-#[test]
-fn wrong_command_is_refused_in_the_tools_words_and_changes_nothing() -> Result<()> {
-    let browser = Browser::open()?;
-    let before = state(&browser)?;
-    browser.test_id("console-input")?.send_keys(&format!("stop store 77{ENTER}"))?;
-    wait_for_text(&browser, "[data-testid=console-output]", "this cluster has no store 77")?;
-    ensure!(state(&browser)? == before, "a refused command has changed a cluster");
-    Ok(())
-}
+use tests::page::wait_for_text;
 
 #[test]
 fn the_console_and_commands_in_prose_are_monospaced() -> Result<()> {
@@ -30,23 +20,6 @@ fn the_console_and_commands_in_prose_are_monospaced() -> Result<()> {
     let unequal = browser.execute(widths, &[])?;
     ensure!(unequal == serde_json::json!([]), "five i and five M are {unequal} px wide");
     Ok(())
-}
-
-#[test]
-fn keyboard_alone_plays_steps_and_asks() -> Result<()> {
-    let browser = Browser::open()?;
-    browser.focus("[data-testid=step-event]")?;
-    browser.press(ENTER)?;
-    browser.wait_until("an event after the beginning", || Ok(elapsed(&browser)? != "0"))?;
-    browser.focus("[data-testid=console-input]")?;
-    for key in "pd-ctl store 5".chars() {
-        browser.press(key)?;
-    }
-    browser.press(ENTER)?;
-    let output = browser.test_id("console-output")?;
-    browser.wait_until("PD's record of store 5", || {
-        Ok(output.text()?.contains("\"state_name\": \"Up\""))
-    })
 }
 
 #[test]

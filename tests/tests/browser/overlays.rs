@@ -6,7 +6,7 @@ use std::env;
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::keys::{ENTER, ESCAPE};
-use tests::page::{enter, open_story_end, part, pause_after, set_language};
+use tests::page::{enter, open_story_end, part, pause_after, set_language, state, wait_for_text};
 use tests::{browser::Browser, playground};
 
 use crate::access::Axe;
@@ -311,7 +311,11 @@ fn whatever_is_opened_and_closed_by_keys_gives_the_focus_back() -> Result<()> {
 fn causes_of_a_refusal_are_read_and_left_by_keys() -> Result<()> {
     let browser = Browser::open()?;
     pause_after(&browser, || enter(&browser, "stop store 6"))?;
+    let before = state(&browser)?;
     enter(&browser, "stop store 6")?;
+    wait_for_text(&browser, "[data-testid=last-answer]", "store 6 is already stopped")?;
+    ensure!(state(&browser)? == before, "a refused command has changed a cluster");
+
     browser.execute("document.activeElement.blur()", &[])?;
     let answer = browser.test_id("last-answer")?;
     ensure!(answer.text()?.contains("tiup cluster display"), "what shows it: {}", answer.text()?);

@@ -4,7 +4,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use tests::browser::Browser;
 use tests::keys::{DOWN, ENTER, RIGHT};
-use tests::page::{part, reload};
+use tests::page::{ensure_no_errors, part, reload, text_of};
 use tests::topologies::{three_zones, two_sites};
 
 use crate::access::Axe;
@@ -92,10 +92,12 @@ fn a_pasted_topology_pages_its_user_and_has_its_debrief_on_the_map() -> Result<(
     browser.wait_for_rest()?;
     browser.test_id("finish-drill")?.click()?;
     browser.test_id("debrief")?;
+    let verdict = text_of(&browser, "[data-testid=debrief]")?;
     browser.find(&part(0, "store:12"))?;
 
     reload(&browser)?;
-    browser.test_id("debrief").map(drop)
+    tests::page::wait_for_text(&browser, "[data-testid=debrief]", &verdict)?;
+    ensure_no_errors(&browser)
 }
 
 #[test]
