@@ -1,6 +1,8 @@
 //! The same seed and the same commands make the same run: again, in slices of any size, and on
 //! every machine. No seed breaks an invariant.
 
+use std::collections::BTreeSet;
+
 use scenario::{Run, RunRecord, library};
 use sim::Millis;
 use sim::ids::MINUTE;
@@ -66,21 +68,15 @@ mod random {
     }
 
     #[test]
-    fn how_time_is_sliced_changes_nothing() {
+    fn the_seed_changes_a_run_and_the_slicing_of_time_does_not() {
+        let mut fingerprints = BTreeSet::new();
         for seed in seeds::range(COMPARED.end).step_by(5) {
             let plan = RandomPlan::from_seed(seed);
             let whole = plan.run(u64::MAX);
+            assert!(fingerprints.insert(whole.fingerprint), "seed {seed} repeats another's run");
             for slice_ms in [9, 130, 16_667] {
                 assert_eq!(plan.run(slice_ms), whole, "seed {seed}, slices of {slice_ms} ms");
             }
         }
-    }
-
-    #[test]
-    fn seeds_tell_runs_apart() {
-        let seeds = seeds::range(COMPARED.end).step_by(5);
-        let all: std::collections::BTreeSet<u64> =
-            seeds.clone().map(|seed| random_run(seed).fingerprint).collect();
-        assert_eq!(all.len(), seeds.count());
     }
 }

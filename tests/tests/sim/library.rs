@@ -86,16 +86,6 @@ mod slow {
     use super::*;
 
     #[test]
-    fn the_releases_that_are_contrasted_part() {
-        for scenario in scenarios() {
-            let pair = scenario.releases;
-            let mut run = Run::from_releases(scenario, &pair, None).expect("it is sound");
-            run.run_to_end();
-            assert!(run.divergence().is_some(), "{}: {pair:?} do not differ", run.scenario().id);
-        }
-    }
-
-    #[test]
     fn each_cure_helps_where_the_incident_has_happened() {
         let mut cures = 0;
         for scenario in scenarios() {

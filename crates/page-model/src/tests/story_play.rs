@@ -93,7 +93,7 @@ pub(super) fn playing_step(story: &Story, step: usize) -> Model {
 
 #[test]
 fn each_line_of_a_step_is_true_of_the_picture_and_stays_long_enough_to_be_read() {
-    let (mut model, _) = playing("pd-5044", 1);
+    let (mut model, story) = playing("pd-5044", 1);
 
     let lines = lines_until_ready(&mut model);
 
@@ -116,6 +116,8 @@ fn each_line_of_a_step_is_true_of_the_picture_and_stays_long_enough_to_be_read()
     for (line, expected) in lines.iter().zip(expected) {
         assert!(line.pictures.iter().all(|picture| state(picture) == expected), "{}", line.text);
     }
+    let played = model.runs.run().clusters()[0].cluster.fingerprint();
+    assert_eq!(played, story.steps[1].panels[0].view.fingerprint, "the pauses change the run");
 }
 
 #[test]
@@ -286,16 +288,6 @@ fn a_small_frame_plays_the_chosen_release_and_ends_on_its_still_picture() {
 
     let still = small_scene::picture(&story.steps[2], 1, Lang::En);
     assert_eq!(drawn(model.shown.picture().picture().expect("it is drawn")), drawn(&still));
-}
-
-#[test]
-fn the_pauses_between_the_lines_leave_the_run_as_it_is() {
-    let (mut model, story) = playing("pd-5044", 1);
-
-    lines_until_ready(&mut model);
-
-    let played = model.runs.run().clusters()[0].cluster.fingerprint();
-    assert_eq!(played, story.steps[1].panels[0].view.fingerprint);
 }
 
 #[test]

@@ -298,17 +298,6 @@ mod slow {
 mod random {
     use super::*;
 
-    /// `cargo xtask sweep` tries thousands of seeds.
-    #[test]
-    fn nothing_fails_under_8_5_8_but_what_is_listed() {
-        let mut summary = Summary::new(Release::V8_5_8);
-        for seed in seeds::range(60) {
-            let plan = RandomPlan::for_release(seed, Release::V8_5_8);
-            summary.count(seed, &SweepRun::from_plan(&plan).findings);
-        }
-        assert_eq!(summary.failures().count(), 0, "{summary}");
-    }
-
     #[test]
     fn every_drawn_command_is_read_as_it_was_written() {
         for seed in seeds::range(300) {

@@ -239,10 +239,7 @@ mod slow {
         let mut transcript = String::new();
         for id in library::incident_ids() {
             let mut model = played_through(id);
-            if model.runs.current.divergence().is_none() {
-                writeln!(transcript, "{id}: none").expect("a string takes any text");
-                continue;
-            }
+            assert!(model.runs.run().divergence().is_some(), "{id}: its releases do not differ");
             send(&mut model, Msg::Seek(SeekTarget::Divergence));
             let amounts = amounts(&mut model);
             let focus = model.shown.focus();
