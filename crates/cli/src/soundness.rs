@@ -56,6 +56,7 @@ fn describe_flaw(StoryFlaw { line, kind, only_in }: &StoryFlaw) -> String {
         }
         FlawKind::Refused { command, answer } => format!("{command}: {}", answer.en),
         FlawKind::UnmetCheck(check) => check.clone(),
+        FlawKind::SkippedCheck(check) => format!("{check} was not checked"),
         FlawKind::UnmetExpectation(condition) => format!("expected {condition}"),
         FlawKind::MissingSubject(message) => message.en.clone(),
         FlawKind::FalseVerdict(words) => {

@@ -206,17 +206,23 @@ mod random {
                 assert!(!is_whole, "{context}");
             }
 
-            // The buttons of the notes alone lead to a story that is accepted.
-            while let Some(note) = editor(&model).notes(Lang::En).into_iter().next() {
+            // The buttons of the notes alone lead to a story that is accepted. Other notes may stay.
+            while editor(&model).acceptance() != Acceptance::Accepted {
                 let before = editor(&model).draft.clone();
-                let remedy = note.remedies.first().map(|(_, edit)| edit.clone());
-                send(&mut model, remedy.with_context(|| format!("seed {seed}: {note:?}"))?);
+                let notes = editor(&model).notes(Lang::En);
+                let remedy = notes.iter().find_map(|note| note.remedies.first());
+                let (_, edit) = remedy.with_context(|| format!("seed {seed}: {notes:?}"))?;
+                send(&mut model, edit.clone());
                 let has_changed = editor(&model).draft != before;
-                assert!(has_changed, "seed {seed}: {note:?}");
+                assert!(has_changed, "seed {seed}: {notes:?}");
             }
-            assert_eq!(editor(&model).acceptance(), Acceptance::Accepted, "seed {seed}");
             let (is_whole, context) = run_figure(&model)?;
-            assert!(is_whole && !context.contains("contradicts the verdict"), "{context}");
+            assert!(is_whole, "{context}");
+
+            let notes = editor(&model).notes(Lang::En);
+            let mut remedies = notes.iter().flat_map(|note| &note.remedies);
+            let doubts_verdict = remedies.any(|(label_key, _)| *label_key == "editor-drop-verdict");
+            assert_eq!(context.contains("contradicts the verdict"), doubts_verdict, "{context}");
         }
         Ok(())
     }

@@ -10,7 +10,15 @@ use super::draft::StoryDraft;
 /// The longest ID that the form writes. The name of a download has no room for more.
 pub const MAX_ID_CHARS: usize = 40;
 
+/// A story with this ID would replace the list of stories in the folder that `figure` writes.
+const LIST_ID: &str = "index";
+
 impl StoryDraft {
+    /// Only the text view can give a draft this ID.
+    pub fn has_id_of_list(&self) -> bool {
+        self.id() == LIST_ID
+    }
+
     pub(super) fn id(&self) -> &str {
         let line = self.head.find("scenario").map_or("", |index| &self.head.lines[index]);
         line.split_whitespace().nth(1).unwrap_or_default()
@@ -60,12 +68,12 @@ fn id_from_words(text: &str) -> Option<String> {
         id = format!("{id}-{word}");
     }
 
-    // The simulator treats these IDs specially, and `index` is the list of a site's stories.
+    // The simulator treats these IDs specially.
     let is_taken = library::source_text(&id).is_some()
-        || ["index", library::TOPOLOGY, CLUSTER_ID].contains(&id.as_str())
+        || [LIST_ID, library::TOPOLOGY, CLUSTER_ID].contains(&id.as_str())
         || id.starts_with(FINDING_ID_PREFIX)
         || id.starts_with("drill-");
-    Some(if is_taken { format!("story-{id}") } else { id })
+    if is_taken { id_from_words(&format!("story {id}")) } else { Some(id) }
 }
 
 #[cfg(test)]
@@ -79,6 +87,10 @@ mod tests {
                 Some("a-cluster-without-leaders-after-a-cold"),
             ),
             ("TiKV 18440", Some("story-tikv-18440")),
+            (
+                "Found a cluster without leaders at dawn",
+                Some("story-found-a-cluster-without-leaders-at"),
+            ),
             ("Index", Some("story-index")),
             ("我的故事", None),
         ] {

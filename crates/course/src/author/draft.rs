@@ -404,6 +404,11 @@ impl StoryDraft {
         self.renumber_references(|old| if old < index { old } else { old + 1 });
     }
 
+    /// Whether the dial has a picture of the step at `index`, with a caption of the author's.
+    pub(super) fn is_shown_by_dial(&self, index: usize) -> bool {
+        self.head.lines.contains(&format!("dial step {}", index + 1))
+    }
+
     /// Deletes a step, the causes that it shows, and the dial's picture of it.
     pub fn delete_step(&mut self, index: usize) {
         if index >= self.steps.len() {
@@ -412,9 +417,10 @@ impl StoryDraft {
         self.steps.remove(index);
         let cause_line = format!("cause {}", index + 1);
         self.tail.retain(|section| section.lines[0].trim() != cause_line);
-        let dial_line = format!("dial step {}", index + 1);
-        if self.head.lines.contains(&dial_line) {
-            self.head.lines.retain(|line| *line != dial_line && !line.starts_with("dial caption"));
+        if self.is_shown_by_dial(index) {
+            let is_of_picture =
+                |line: &String| line.starts_with("dial step") || line.starts_with("dial caption");
+            self.head.lines.retain(|line| !is_of_picture(line));
         }
         self.renumber_references(|old| if old <= index { old } else { old - 1 });
         if self.task_start().is_some_and(|start| start >= self.steps.len()) {
@@ -453,13 +459,14 @@ impl StoryDraft {
             return;
         }
         let joins_setup = self.is_setup(index - 1);
-        let later = self.steps.remove(index);
+        let mut dropped = self.steps.remove(index);
         let joined = &mut self.steps[index - 1];
-        let script = [joined.section.script(), later.section.script()].concat();
-        let is_later_preferred = joined.follows_view || later.has_own_words();
+        let script = [joined.section.script(), dropped.section.script()].concat();
+        let is_later_preferred = joined.follows_view || dropped.has_own_words();
         if !joins_setup && !joined.has_own_words() && is_later_preferred {
-            *joined = later;
+            std::mem::swap(joined, &mut dropped);
         }
+        joined.section.lines.splice(1..1, dropped.section.comments());
         joined.section.set_script(&script);
         self.renumber_references(|old| if old < index { old } else { old - 1 });
     }

@@ -18,7 +18,7 @@ pub enum Remedy {
         line: usize,
         release: Option<&'static str>,
     },
-    /// Has a `look` line show the whole cluster.
+    /// Changes a `look` line to show the whole cluster.
     ResetView {
         line: usize,
     },
@@ -31,6 +31,10 @@ pub enum Remedy {
         line: usize,
     },
     DropDial,
+    /// Replaces the ID by a similar one that is free.
+    ChangeId,
+    /// Gives each step after the setup a view of the whole cluster, unless it has one.
+    AddViews,
     DropTranslations(SectionId),
     KeepTranslations(SectionId),
 }
@@ -58,6 +62,17 @@ impl StoryDraft {
                 }
             }
             Remedy::DropDial => self.drop_dial(),
+            Remedy::ChangeId => {
+                let id = self.id().to_owned();
+                self.choose_id(&id);
+            }
+            Remedy::AddViews => {
+                let look = format!("look all on {}", self.initial_stores().join(","));
+                let setup_count = usize::from(self.is_setup(0));
+                for step in self.steps.iter_mut().skip(setup_count) {
+                    step.ensure_look(look.clone());
+                }
+            }
             Remedy::DropTranslations(id) => {
                 let lang = self.translation_lang();
                 let Some(section) = self.section_at_mut(id) else { return };

@@ -143,6 +143,11 @@ impl Section {
         lines.map(|line| line.trim().to_owned()).collect()
     }
 
+    /// The comments that are not part of the script.
+    pub(super) fn comments(&self) -> Vec<String> {
+        self.lines.iter().filter(|line| line.starts_with('#')).cloned().collect()
+    }
+
     /// Replaces the script. A line that would begin a section or be prose becomes a comment.
     pub(super) fn set_script(&mut self, script: &[String]) {
         let old_indices: Vec<usize> =

@@ -50,6 +50,14 @@ impl DraftStep {
         DraftStep { section, ..DraftStep::default() }
     }
 
+    /// Adds lines of the author's to a new step. A title or a view among them no longer follows.
+    pub(super) fn add_written_lines(&mut self, lines: &[String]) {
+        self.section.lines.splice(1..1, lines.iter().cloned());
+        self.follows_title = self.section.find("title").is_none();
+        self.follows_view = self.section.find("look").is_none();
+        self.follows_sentence = self.follows_view;
+    }
+
     /// Whether the step has no words and no view, and gets none.
     pub(super) fn has_only_script(&self) -> bool {
         !self.follows_title && self.section.has_only_script()

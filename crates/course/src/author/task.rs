@@ -14,10 +14,22 @@ fn unconditional_lines(exercise: &Section) -> Range<usize> {
     0..exercise.find("when").unwrap_or(exercise.lines.len())
 }
 
-/// Divides a script before each command that follows a wait.
-fn split_into_steps(script: &[String]) -> impl Iterator<Item = &[String]> {
-    script
-        .chunk_by(|line, next| keyword(line) != "wait" || matches!(keyword(next), "wait" | "check"))
+/// The lines of a step that a solution can have: its comments, its explanation and its script.
+fn lines_for_solution(step: &Section) -> Vec<String> {
+    let mut lines = step.comments();
+    lines.extend(step.lines.iter().filter(|line| keyword(line) == "text").cloned());
+    lines.extend(step.script().iter().map(|line| format!("    {line}")));
+    lines
+}
+
+/// Divides the lines of a solution into steps. A step ends with its waits, or where the explanation
+/// of the next one begins.
+fn split_into_steps(solution: &Section) -> impl Iterator<Item = &[String]> {
+    solution.lines[1..solution.content_end()].chunk_by(|line, next| {
+        let begins_explanation = keyword(next) == "text" && line.starts_with(' ');
+        let follows_wait = keyword(line) == "wait" && !matches!(keyword(next), "wait" | "check");
+        !begins_explanation && !follows_wait
+    })
 }
 
 /// The range of a goal's line and of its wording.
@@ -65,12 +77,11 @@ impl StoryDraft {
         if self.solution_continues_story()
             && let Some(solution) = self.section("solution").cloned()
         {
-            let first = self.steps.len();
-            for script in split_into_steps(&solution.script()) {
-                self.insert_step(self.steps.len(), script);
+            for lines in split_into_steps(&solution) {
+                let index = self.steps.len();
+                self.insert_step(index, &[]);
+                self.steps[index].add_written_lines(lines);
             }
-            let texts = solution.lines.into_iter().filter(|line| keyword(line) == "text");
-            self.steps[first].section.lines.splice(1..1, texts);
         }
         self.tail
             .retain(|section| !["exercise", "solution", "mistake"].contains(&section.keyword()));
@@ -80,7 +91,9 @@ impl StoryDraft {
     /// Whether [`StoryDraft::set_task_start`] would delete words of the author's.
     pub fn task_start_loses_words(&self, start: Option<usize>) -> bool {
         (start.unwrap_or(usize::MAX)..self.steps.len()).any(|index| {
-            self.steps[index].has_own_captions() || !self.causes_of_step(index).is_empty()
+            self.steps[index].has_own_captions()
+                || !self.causes_of_step(index).is_empty()
+                || self.is_shown_by_dial(index)
         })
     }
 
@@ -91,7 +104,7 @@ impl StoryDraft {
     }
 
     /// Moves the step at `start` and all later ones to the beginning of the solution, with their
-    /// texts for the student. The task then begins after the story, as it does for `None`.
+    /// explanations and comments. The task then begins after the story, as it does for `None`.
     pub fn set_task_start(&mut self, start: Option<usize>) {
         self.write_task_start(None);
         let moved = self.steps.get(start.unwrap_or(usize::MAX)..).unwrap_or_default().to_vec();
@@ -102,13 +115,12 @@ impl StoryDraft {
             self.delete_step(self.steps.len() - 1);
         }
 
-        let mut script: Vec<String> = moved.iter().flat_map(|step| step.section.script()).collect();
-        script.extend(self.solution().unwrap_or_default());
-        self.set_solution(&script);
-
-        let lines = moved.into_iter().flat_map(|step| step.section.lines);
+        if self.section("solution").is_none() {
+            self.set_solution(&[]);
+        }
         if let Some(solution) = self.section_mut("solution") {
-            solution.lines.splice(1..1, lines.filter(|line| keyword(line) == "text"));
+            let lines = moved.iter().flat_map(|step| lines_for_solution(&step.section));
+            solution.lines.splice(1..1, lines);
         }
     }
 

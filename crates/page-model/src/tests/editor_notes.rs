@@ -201,6 +201,45 @@ fn deleting_asks_first_and_removing_a_task_returns_its_steps() {
 }
 
 #[test]
+fn comments_and_explanations_stay_with_their_commands() {
+    let steps = "step\n# first\ntext en One\n    stop store 1\n    wait 1s\n\
+                 step\n# second\ntext en Two\n    start store 1\n    wait 1s\n";
+    let mut tab =
+        editor_for_file(&format!("scenario own\nreleases 8.5.8\nstore 1,2,3 tikv\n{steps}"));
+
+    for edit in [Edit::AddTask, Edit::SetTaskStart(Some(0)), Edit::RemoveTask] {
+        tab.send(edit);
+    }
+    let explanations = [0, 1].map(|index| tab.editor().field(DraftField::StepText(index)));
+    assert_eq!(explanations, ["One", "Two"]);
+
+    tab.send(EditorMsg::Select(1));
+    tab.send(Edit::JoinWithPrevious);
+    let text = &tab.editor().text;
+    assert!(text.contains("# first") && text.contains("# second"), "{text}");
+}
+
+#[test]
+fn the_editor_says_what_only_figure_would_find() {
+    let mut tab = editor_for_file(
+        "scenario index\nreleases 8.5.8\nstore 1,2,3 tikv\nstep\ntitle en Count\n    wait 15s\n    \
+         pd-ctl store --jq=.count\n    check answer has 3\n",
+    );
+    let expected = [
+        (SectionId::Step(0), "editor-drop-check"),
+        (SectionId::Head, "editor-change-id"),
+        (SectionId::Head, "editor-add-views"),
+    ];
+    assert_eq!((offers(&tab), tab.editor().acceptance()), (expected.into(), Acceptance::Rejected));
+
+    for _ in expected {
+        click_first_remedy(&mut tab);
+    }
+
+    assert_eq!((offers(&tab), tab.editor().acceptance()), (Vec::new(), Acceptance::Accepted));
+}
+
+#[test]
 fn the_id_follows_the_title_until_it_is_chosen_or_given_out() {
     let mut tab = editor_for(&playground_run(OUTAGE));
     assert_eq!(story(&tab).layout, StoryLayout::Talk);
@@ -214,7 +253,9 @@ fn the_id_follows_the_title_until_it_is_chosen_or_given_out() {
     assert_eq!(id_after(DraftField::Title, "A long night"), "inc-7");
     assert_eq!(id_after(DraftField::Address, ""), "a-long-night");
 
+    tab.send(Edit::SetLayout(StoryLayout::Automatic));
     tab.send(OutputMsg::SaveFile);
+    tab.send(EditorMsg::Undo);
     set(&mut tab, DraftField::Title, "Another title");
     assert_eq!(tab.editor().file_name(".scn"), "a-long-night.scn");
 }
@@ -244,6 +285,7 @@ fn a_story_without_steps_says_that_it_has_no_pictures() {
 
     let effects = tab.model.update(OutputMsg::SavePictures.into()).effects;
 
-    assert!(effects.is_empty(), "{effects:?}");
+    let is_download = |effect: &Effect| matches!(effect, Effect::DownloadPngArchive { .. });
+    assert!(!effects.iter().any(is_download), "{effects:?}");
     assert!(tab.editor().error.as_ref().is_some_and(|error| error.en.contains("no steps")));
 }

@@ -29,6 +29,8 @@ pub enum FlawKind {
     Refused { command: String, answer: Text },
     /// This `check` line is not met.
     UnmetCheck(String),
+    /// This `check` line is about an answer that `--jq` filters, and the check has no jq.
+    SkippedCheck(String),
     /// This condition of an `expect` section is not met.
     UnmetExpectation(String),
     /// A `look` line names a store, table or Region that does not exist.
@@ -41,7 +43,7 @@ impl StoryFlaw {
     /// Whether the story cannot be published. A verdict is free text, and may be about something
     /// that the simulation does not judge, so its author has the last word.
     pub fn prevents_publishing(&self) -> bool {
-        !matches!(self.kind, FlawKind::FalseVerdict(_))
+        !matches!(self.kind, FlawKind::FalseVerdict(_) | FlawKind::SkippedCheck(_))
     }
 }
 
@@ -52,7 +54,7 @@ pub struct StoryCheck {
 }
 
 impl StoryCheck {
-    /// Without `jq`, the checks of an answer that `--jq` filters are skipped.
+    /// Without `jq`, the checks of an answer that `--jq` filters are reported as skipped.
     pub fn new(scenario: &Scenario, jq: Option<JqFilter>) -> StoryCheck {
         let mut purposes: Vec<TrialPurpose> =
             scenario.releases.into_iter().map(TrialPurpose::Release).collect();
@@ -115,10 +117,11 @@ impl StoryCheck {
         for flaw in &found {
             // A story with `expect` lines for two releases is meant to show how they differ. So one
             // of them may refuse a command that the other accepts.
+            let is_refusal = matches!(flaw.kind, FlawKind::Refused { .. });
             let is_same_refusal = |other: &StoryFlaw| {
                 other.line == flaw.line && matches!(other.kind, FlawKind::Refused { .. })
             };
-            if is_same_refusal(flaw)
+            if is_refusal
                 && scenario.expectations.len() > 1
                 && !is_in_all_releases(&is_same_refusal)
             {

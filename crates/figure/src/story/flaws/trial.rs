@@ -193,32 +193,57 @@ fn request_flaws(
     }
 
     for check in checks {
-        let answer = match check.claim {
-            Claim::Refused(_) | Claim::Answer(_) => checked_answer(request, outcome, cluster, jq),
-            Claim::Condition(_) | Claim::Log(..) => Some(Ok(String::new())),
+        let is_met =
+            |answer: &str, has_failed| line_checks::is_met(check, answer, has_failed, cluster);
+        let is_met = match checked_answer(&check.claim, request, outcome, cluster, jq) {
+            CheckedAnswer::Output(text) => is_met(&text, false),
+            CheckedAnswer::Error(text) => is_met(&text, true),
+            CheckedAnswer::NotUsed => is_met("", false),
+            CheckedAnswer::NeedsJq => {
+                report(check.line_number, FlawKind::SkippedCheck(check.to_string()));
+                continue;
+            }
         };
-        let Some(answer) = answer else { continue };
-        let (Ok(text) | Err(text)) = &answer;
-        if !line_checks::is_met(check, text, answer.is_err(), cluster) {
+        if !is_met {
             report(check.line_number, FlawKind::UnmetCheck(check.to_string()));
         }
     }
     flaws
 }
 
-/// The tool's output, or its error. `None` if the output needs `jq`, and there is none.
+/// The tool's answer, as far as a `check` line is about it.
+enum CheckedAnswer {
+    Output(String),
+    Error(String),
+    NeedsJq,
+    /// The check is about the cluster or a log.
+    NotUsed,
+}
+
 fn checked_answer(
+    claim: &Claim,
     request: &Request,
     outcome: &ConsoleOutcome,
     cluster: &Cluster,
     jq: Option<JqFilter>,
-) -> Option<Result<String, String>> {
-    let Answer { text, status } = Answer::from_outcome(cluster, request, outcome, Lang::En)?;
+) -> CheckedAnswer {
+    let answer = match claim {
+        Claim::Refused(_) | Claim::Answer(_) => {
+            Answer::from_outcome(cluster, request, outcome, Lang::En)
+        }
+        Claim::Condition(_) | Claim::Log(..) => None,
+    };
+    let Some(Answer { text, status }) = answer else { return CheckedAnswer::NotUsed };
     if status != AnswerStatus::Done {
-        return Some(Err(text));
+        return CheckedAnswer::Error(text);
     }
-    if matches!(request, Request::Query(query) if query.jq().is_some()) {
-        return jq.map(|filter| filter(request, text));
+    if !matches!(request, Request::Query(query) if query.jq().is_some()) {
+        return CheckedAnswer::Output(text);
     }
-    Some(Ok(text))
+    match jq {
+        Some(filter) => {
+            filter(request, text).map_or_else(CheckedAnswer::Error, CheckedAnswer::Output)
+        }
+        None => CheckedAnswer::NeedsJq,
+    }
 }

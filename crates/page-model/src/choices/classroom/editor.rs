@@ -481,6 +481,9 @@ impl StoryEditor {
     fn keep_address(&mut self) {
         let before = self.stored_state();
         self.draft.keep_id();
+        for version in self.undo_stack.iter_mut().chain(&mut self.redo_stack) {
+            version.draft.keep_id();
+        }
         self.needs_storing |= self.stored_state() != before;
     }
 
@@ -514,7 +517,10 @@ impl Classroom {
             let is_given_out = matches!(
                 msg,
                 EditorMsg::Output(
-                    OutputMsg::Copy(_) | OutputMsg::SaveFile | OutputMsg::SaveHtml(_)
+                    OutputMsg::Copy(_)
+                        | OutputMsg::SaveFile
+                        | OutputMsg::SavePictures
+                        | OutputMsg::SaveHtml(_)
                 )
             );
             let mut effects = editor.update(msg, lang);

@@ -3,6 +3,7 @@
 
 use course::author::{Remedy, SectionId};
 use figure::story::flaws::{FlawKind, StoryFlaw};
+use scenario::Scenario;
 use sim::Release;
 use text::{Lang, text};
 
@@ -41,7 +42,7 @@ impl StoryEditor {
     pub fn acceptance(&self) -> Acceptance {
         let Ok(parsed) = &self.parsed else { return Acceptance::Rejected };
         let has_flaw = self.review.flaws().iter().any(StoryFlaw::prevents_publishing);
-        if has_flaw || parsed.scenario.dial_mistake.is_some() {
+        if has_flaw || parsed.scenario.dial_mistake.is_some() || self.draft.has_id_of_list() {
             Acceptance::Rejected
         } else if self.review.is_done() {
             Acceptance::Accepted
@@ -59,6 +60,7 @@ impl StoryEditor {
                     notes.push(self.dial_note(mistake.notice().get(lang), lang));
                 }
                 notes.extend(self.flaw_notes(lang));
+                notes.extend(self.page_notes(&parsed.scenario, lang));
             }
         }
         notes.extend(self.outcome_notes(lang));
@@ -90,6 +92,24 @@ impl StoryEditor {
             None => parser_notice.to_owned(),
         };
         DraftNote::new(SectionId::Head, message).with_remedy("editor-drop-dial", Remedy::DropDial)
+    }
+
+    /// The reasons why `figure` could not write the pages of a story that plays as it says.
+    fn page_notes(&self, story: &Scenario, lang: Lang) -> Vec<DraftNote> {
+        let mut notes = Vec::new();
+        if self.draft.has_id_of_list() {
+            let note = DraftNote::new(SectionId::Head, text!(lang, "editor-id-of-list"));
+            notes.push(note.with_remedy("editor-change-id", Remedy::ChangeId));
+        }
+
+        // A lesson needs no views, and a new step gets its view before the review ends.
+        let has_steps = self.draft.steps().len() > usize::from(self.draft.is_setup(0));
+        let has_view = story.steps.iter().any(|step| !step.scenes.is_empty());
+        if has_steps && !has_view && story.exercise.is_none() && self.review.is_done() {
+            let note = DraftNote::new(SectionId::Head, text!(lang, "editor-no-views"));
+            notes.push(note.with_remedy("editor-add-views", Remedy::AddViews));
+        }
+        notes
     }
 
     fn flaw_notes(&self, lang: Lang) -> Vec<DraftNote> {
@@ -126,6 +146,8 @@ impl StoryEditor {
                     .with_remedy("editor-expect-refusal", Remedy::ExpectRefusal { line, release })
             }
             FlawKind::UnmetCheck(check) => note(text!(lang, "editor-unmet-check", check))
+                .with_remedy("editor-drop-check", Remedy::DropCheck { line }),
+            FlawKind::SkippedCheck(check) => note(text!(lang, "editor-skipped-check", check))
                 .with_remedy("editor-drop-check", Remedy::DropCheck { line }),
             FlawKind::UnmetExpectation(condition) => {
                 // An expectation is about the story's end, so it is shown at the last step.
