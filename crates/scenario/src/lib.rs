@@ -56,6 +56,7 @@ pub mod variant {
     pub use crate::file::variant::{has_variants, split_mix64, with_variant};
 }
 pub use bilingual::Text;
+pub use file::variant::is_comment;
 pub use file::{
     Claim, ConditionCheck, FIRST_ELECTIONS, KeptReplicas, LineCheck, Releases, ReplicaKind,
     Scenario, Step, StepLine,

@@ -114,6 +114,15 @@ impl Lang {
         }
     }
 
+    /// The language into which a text in this one is translated.
+    #[must_use]
+    pub const fn other(self) -> Lang {
+        match self {
+            Lang::En => Lang::Zh,
+            Lang::Zh => Lang::En,
+        }
+    }
+
     /// The language's name in that language.
     pub const fn native_name(self) -> &'static str {
         match self {

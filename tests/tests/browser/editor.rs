@@ -43,7 +43,7 @@ fn a_story_is_acted_out_and_read_with_the_paging_keys_in_an_embed() -> Result<()
 }
 
 #[test]
-fn a_story_with_a_problem_is_shared_only_after_its_remedy_and_deleting_asks() -> Result<()> {
+fn a_story_with_a_problem_is_shared_only_after_its_fix_and_deleting_asks() -> Result<()> {
     let story = "scenario own\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.t\n\
         step\ntitle en One\nlook all on 1\n    stop store 1\n    check running 1\n\
         step\ntitle en Two\nlook all on 1\n    start store 1\n";

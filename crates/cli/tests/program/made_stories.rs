@@ -133,7 +133,7 @@ mod random {
             let mut played = Run::from_releases(story.clone(), &story.releases, None)?;
             played.start_all_steps();
             played.finish_script();
-            // Rounding adds less than a second to a wait.
+            // RoundingDirection adds less than a second to a wait.
             let line_count: usize = story.steps.iter().map(|step| step.lines.len()).sum();
             let latest_end = run.record.until.after(line_count as u64 * 1_000);
             assert!(played.now() <= latest_end, "seed {seed}: a wait is longer: {text}");
@@ -206,12 +206,12 @@ mod random {
                 assert!(!is_whole, "{context}");
             }
 
-            // The buttons of the notes alone lead to a story that is accepted. Other notes may stay.
+            // The notes' buttons alone lead to a story that is accepted. Other notes may stay.
             while editor(&model).acceptance() != Acceptance::Accepted {
                 let before = editor(&model).draft.clone();
                 let notes = editor(&model).notes(Lang::En);
-                let remedy = notes.iter().find_map(|note| note.remedies.first());
-                let (_, edit) = remedy.with_context(|| format!("seed {seed}: {notes:?}"))?;
+                let fix = notes.iter().find_map(|note| note.fixes.first());
+                let (_, edit) = fix.with_context(|| format!("seed {seed}: {notes:?}"))?;
                 send(&mut model, edit.clone());
                 let has_changed = editor(&model).draft != before;
                 assert!(has_changed, "seed {seed}: {notes:?}");
@@ -220,8 +220,8 @@ mod random {
             assert!(is_whole, "{context}");
 
             let notes = editor(&model).notes(Lang::En);
-            let mut remedies = notes.iter().flat_map(|note| &note.remedies);
-            let doubts_verdict = remedies.any(|(label_key, _)| *label_key == "editor-drop-verdict");
+            let mut fixes = notes.iter().flat_map(|note| &note.fixes);
+            let doubts_verdict = fixes.any(|(label_key, _)| *label_key == "editor-drop-verdict");
             assert_eq!(context.contains("contradicts the verdict"), doubts_verdict, "{context}");
         }
         Ok(())

@@ -5,9 +5,9 @@ use scenario::{Releases, Scenario};
 use sim::Release;
 use text::Lang;
 
-use super::prose::ProseId;
+use super::prose::{ProseId, parse_prose};
 use super::renumber::{with_fixed_stores, with_varied_stores};
-use super::section::{Section, join_prose, keyword, language_word};
+use super::section::{Section, is_content, join_prose, keyword, language_word};
 use super::step::{DraftStep, StepResult};
 
 /// The most steps that the form shows. A longer story is edited as text.
@@ -27,7 +27,7 @@ pub enum SectionId {
 pub enum DraftField {
     Title,
     /// The ID, which names the story's files and its page.
-    Address,
+    Id,
     /// The sentence below the story's title, which readers see before the first step.
     Opening,
     StepTitle(usize),
@@ -124,20 +124,6 @@ impl StoryDraft {
         draft
     }
 
-    /// Marks the translations in the head and the tail that an edit of `before` has outdated.
-    fn track_translations_outside_steps(&mut self, before: &StoryDraft) {
-        self.head.track_translations(&before.head, self.lang);
-
-        // A section is recognized by its first line, and by its place among those with that line.
-        let mut old_sections: Vec<&Section> = before.tail.iter().collect();
-        for section in &mut self.tail {
-            let position = old_sections.iter().position(|old| old.lines[0] == section.lines[0]);
-            if let Some(position) = position {
-                section.track_translations(old_sections.remove(position), self.lang);
-            }
-        }
-    }
-
     /// All sections, in the order of the text.
     pub(super) fn sections(&self) -> impl Iterator<Item = &Section> {
         let steps = self.steps.iter().map(|step| &step.section);
@@ -177,6 +163,26 @@ impl StoryDraft {
             self.sections().flat_map(|section| &section.lines).map(String::as_str).collect();
         let text = lines.join("\n");
         if self.varies { with_varied_stores(&text) } else { text }
+    }
+
+    /// The lines that decide what happens in the story and what it claims, each with its number in
+    /// the text. Of a verdict, only the keyword counts. Editing a text changes only their numbers.
+    pub fn behavior_lines(&self) -> Vec<(usize, String)> {
+        let mut lines: Vec<(usize, String)> = Vec::new();
+        for (line, number) in self.to_text().split('\n').zip(1..) {
+            match parse_prose(line) {
+                Some((verdict @ ("broken" | "whole"), ..)) => {
+                    if lines.last().is_none_or(|(_, last)| last != verdict) {
+                        lines.push((number, verdict.to_owned()));
+                    }
+                }
+                None if is_content(line) && !matches!(keyword(line), "scenario" | "layout") => {
+                    lines.push((number, line.trim().to_owned()));
+                }
+                Some(_) | None => {}
+            }
+        }
+        lines
     }
 
     pub fn lang(&self) -> Lang {
@@ -233,7 +239,7 @@ impl StoryDraft {
             DraftField::Title => {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "title", lang), lang))
             }
-            DraftField::Address => Some(self.id().to_owned()),
+            DraftField::Id => Some(self.id().to_owned()),
             DraftField::Opening => {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "opening", lang), lang))
             }
@@ -280,7 +286,7 @@ impl StoryDraft {
                     self.name_after_title();
                 }
             }
-            DraftField::Address => self.choose_id(value),
+            DraftField::Id => self.choose_id(value),
             DraftField::Opening => {
                 self.head.set_prose(self.head.all_lines(), "opening", lang, &[value]);
             }

@@ -3,33 +3,35 @@
 //! cannot disagree, and what the form has no field for, such as the cluster, stays as it is. A
 //! lesson is a story with a task.
 //!
-//! Start at `draft`. `from_run` makes a draft of a run. `step`, `task`, `closing`, `prose` and
-//! `address` edit its parts, and `remedy` drops what an edit has outdated. `renumber` makes its
-//! store IDs vary between students, and `stored` saves what the text does not say.
+//! Start at `draft`. `from_run` makes a draft of a run. `step`, `task`, `closing`, `prose` and `id`
+//! edit its parts, `translation` tracks outdated translations, and `note_fix` drops what an edit
+//! has outdated. `renumber` makes its store IDs vary between students, and `stored` saves what the
+//! text does not say.
 
-mod address;
 mod closing;
 mod draft;
 mod from_run;
 mod goals;
+mod id;
 mod look;
+mod note_fix;
 mod old_form;
 mod outcome;
 mod prose;
-mod remedy;
 mod renumber;
 mod section;
 mod step;
 mod stored;
 mod task;
+mod translation;
 
-pub use address::MAX_ID_CHARS;
 pub use closing::{ClosingKind, ClosingSection};
 pub use draft::{DraftField, MAX_FORM_STEPS, SectionId, StoryDraft};
 pub use goals::OfferedGoals;
+pub use id::MAX_ID_CHARS;
 pub use look::{look_for_scene, stores_to_highlight};
+pub use note_fix::NoteFix;
 pub use old_form::lesson_from_old_form;
 pub use outcome::describe_outcome;
 pub use prose::{OtherText, ProseId, ProseName};
-pub use remedy::Remedy;
 pub use step::{DraftStep, StepResult};

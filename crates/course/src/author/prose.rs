@@ -1,6 +1,5 @@
 //! The texts of a draft, wherever they stand. The form has fields of their own for the usual ones,
-//! and lists all *other texts*, so that it hides nothing that readers see. A translation is
-//! *outdated* once the author has changed the text that it translates.
+//! and lists all *other texts*, so that it hides nothing that readers see.
 
 use text::Lang;
 
@@ -98,13 +97,6 @@ fn strip_words<'a>(line: &'a str, words: &str) -> Option<&'a str> {
     Some(rest)
 }
 
-fn other_language(lang: Lang) -> Lang {
-    match lang {
-        Lang::En => Lang::Zh,
-        Lang::Zh => Lang::En,
-    }
-}
-
 impl Section {
     fn prose_blocks(&self) -> Vec<ProseBlock> {
         let mut blocks: Vec<ProseBlock> = Vec::new();
@@ -128,6 +120,10 @@ impl Section {
         blocks
     }
 
+    pub(super) fn prose_names(&self) -> Vec<ProseName> {
+        self.prose_blocks().into_iter().map(|block| block.name).collect()
+    }
+
     /// The indices of the lines that have a text in this language.
     fn lines_of_prose(&self, name: ProseName, lang: Lang) -> Vec<usize> {
         let block = self.prose_blocks().into_iter().find(|block| block.name == name);
@@ -148,33 +144,9 @@ impl Section {
             self.replace_lines(&old_indices, position, new_lines);
         }
     }
-
-    /// Marks the translations that have stayed as in `before`, while their text in `lang` has
-    /// changed. A translation that the author has changed is up to date.
-    pub(super) fn track_translations(&mut self, before: &Section, lang: Lang) {
-        self.outdated_translations.clone_from(&before.outdated_translations);
-        if self.lines == before.lines {
-            return;
-        }
-        let translated = other_language(lang);
-        for name in self.prose_blocks().into_iter().map(|block| block.name) {
-            let has_changed = |lang| self.named_prose(name, lang) != before.named_prose(name, lang);
-            let is_outdated = !has_changed(translated)
-                && (has_changed(lang) || before.outdated_translations.contains(&name));
-            self.outdated_translations.retain(|other| *other != name);
-            if is_outdated && !self.named_prose(name, translated).is_empty() {
-                self.outdated_translations.push(name);
-            }
-        }
-    }
 }
 
 impl StoryDraft {
-    /// The language that the form has no fields of its own for.
-    pub fn translation_lang(&self) -> Lang {
-        other_language(self.lang)
-    }
-
     /// The texts of a section in `lang` that the form has no field of its own for.
     pub fn other_texts(&self, id: SectionId, lang: Lang) -> Vec<OtherText> {
         let Some(section) = self.section_at(id) else { return Vec::new() };
@@ -189,34 +161,6 @@ impl StoryDraft {
             texts.push(OtherText { id: ProseId { section: id, name: block.name, lang }, release });
         }
         texts
-    }
-
-    /// The translations in a section whose text has changed since.
-    pub fn outdated_translations(&self, id: SectionId) -> Vec<String> {
-        let Some(section) = self.section_at(id) else { return Vec::new() };
-        let names = section.outdated_translations.iter();
-        let texts = names.map(|name| section.named_prose(*name, self.translation_lang()));
-        texts.filter(|text| !text.is_empty()).collect()
-    }
-
-    /// The lines that decide what happens in the story and what it claims, each with its number in
-    /// the text. Of a verdict, only the keyword counts. No edit of words changes the list of lines.
-    pub fn lines_without_words(&self) -> Vec<(usize, String)> {
-        let mut lines: Vec<(usize, String)> = Vec::new();
-        for (line, number) in self.to_text().split('\n').zip(1..) {
-            match parse_prose(line) {
-                Some((verdict @ ("broken" | "whole"), ..)) => {
-                    if lines.last().is_none_or(|(_, last)| last != verdict) {
-                        lines.push((number, verdict.to_owned()));
-                    }
-                }
-                None if is_content(line) && !matches!(keyword(line), "scenario" | "layout") => {
-                    lines.push((number, line.trim().to_owned()));
-                }
-                Some(_) | None => {}
-            }
-        }
-        lines
     }
 }
 

@@ -41,7 +41,7 @@ pub(super) fn language_word(lang: Lang) -> &'static str {
 
 /// Whether a line is neither empty nor a comment.
 pub(super) fn is_content(line: &str) -> bool {
-    !line.trim().is_empty() && !line.trim_start().starts_with('#')
+    !line.trim().is_empty() && !scenario::is_comment(line)
 }
 
 /// The line with a text; `None` if that is empty. The line has its keyword, so that no text can

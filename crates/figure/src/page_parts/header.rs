@@ -63,14 +63,6 @@ pub fn language_folder(lang: Lang) -> &'static str {
     }
 }
 
-/// The language that the header offers on a page in `lang`.
-pub fn other_language(lang: Lang) -> Lang {
-    match lang {
-        Lang::En => Lang::Zh,
-        Lang::Zh => Lang::En,
-    }
-}
-
 #[derive(PartialEq, Properties)]
 pub struct SiteHeaderProps {
     pub lang: Lang,
@@ -95,7 +87,7 @@ pub struct SiteHeaderProps {
 #[component]
 pub fn SiteHeader(props: &SiteHeaderProps) -> Html {
     let lang = props.lang;
-    let other = other_language(lang);
+    let other = lang.other();
     // Without the `lang` parameter, the English front page follows the browser's language.
     let home = props.root.as_ref().map(|root| match lang {
         Lang::En => format!("{root}index.html?lang=en"),

@@ -16,11 +16,11 @@ fn copy_of(id: &str) -> CourseTab {
 /// The section of each note, with the key of its first button.
 fn offers(tab: &CourseTab) -> Vec<(SectionId, &'static str)> {
     let notes = tab.editor().notes(Lang::En);
-    notes.iter().map(|note| (note.section, note.remedies[0].0)).collect()
+    notes.iter().map(|note| (note.section, note.fixes[0].0)).collect()
 }
 
-fn click_first_remedy(tab: &mut CourseTab) {
-    let (_, edit) = tab.editor().notes(Lang::En).remove(0).remedies.remove(0);
+fn click_first_fix(tab: &mut CourseTab) {
+    let (_, edit) = tab.editor().notes(Lang::En).remove(0).fixes.remove(0);
     tab.send(edit);
 }
 
@@ -44,7 +44,7 @@ fn an_edited_copy_shows_all_that_is_outdated_and_one_click_drops_each() {
     assert_eq!(tab.editor().acceptance(), Acceptance::Rejected);
 
     for _ in expected {
-        click_first_remedy(&mut tab);
+        click_first_fix(&mut tab);
     }
 
     assert_eq!((offers(&tab), tab.editor().acceptance()), (Vec::new(), Acceptance::Accepted));
@@ -57,7 +57,7 @@ fn an_edited_copy_shows_all_that_is_outdated_and_one_click_drops_each() {
 }
 
 #[test]
-fn a_refusal_a_check_and_a_view_each_have_a_remedy_at_their_step() {
+fn a_refusal_a_check_and_a_view_each_have_a_fix_at_their_step() {
     let mut tab = editor_for_file(
         "scenario own\nreleases 8.5.8\nstore 1,2,3 tikv\ntable a.t\n\
          step\ntitle en One\ntitle en step\nlook all on 9\n    stop store 77\n\
@@ -73,7 +73,7 @@ fn a_refusal_a_check_and_a_view_each_have_a_remedy_at_their_step() {
     assert_eq!(offers(&tab), expected);
 
     for _ in expected {
-        click_first_remedy(&mut tab);
+        click_first_fix(&mut tab);
     }
 
     let steps = "step\ntitle en First\nlook all on 1,2,3\n    stop store 77\n    check refused\n\
@@ -233,7 +233,7 @@ fn the_editor_says_what_only_figure_would_find() {
     assert_eq!((offers(&tab), tab.editor().acceptance()), (expected.into(), Acceptance::Rejected));
 
     for _ in expected {
-        click_first_remedy(&mut tab);
+        click_first_fix(&mut tab);
     }
 
     assert_eq!((offers(&tab), tab.editor().acceptance()), (Vec::new(), Acceptance::Accepted));
@@ -249,9 +249,9 @@ fn the_id_follows_the_title_until_it_is_chosen_or_given_out() {
         story(&tab).id.clone()
     };
     assert_eq!(id_after(DraftField::Title, "Two stores fail!"), "two-stores-fail");
-    assert_eq!(id_after(DraftField::Address, "INC 7"), "inc-7");
+    assert_eq!(id_after(DraftField::Id, "INC 7"), "inc-7");
     assert_eq!(id_after(DraftField::Title, "A long night"), "inc-7");
-    assert_eq!(id_after(DraftField::Address, ""), "a-long-night");
+    assert_eq!(id_after(DraftField::Id, ""), "a-long-night");
 
     tab.send(Edit::SetLayout(StoryLayout::Automatic));
     tab.send(OutputMsg::SaveFile);

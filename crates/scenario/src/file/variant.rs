@@ -96,7 +96,8 @@ fn selected_variant(text: &str) -> Result<Option<u32>, ParseError> {
     Ok(variant)
 }
 
-pub(crate) fn is_comment(line: &str) -> bool {
+/// Whether a line of a scenario file is a comment.
+pub fn is_comment(line: &str) -> bool {
     line.trim_start().starts_with('#')
 }
 

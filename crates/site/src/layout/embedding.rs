@@ -1,7 +1,6 @@
 //! The dialog that produces the HTML or Markdown for embedding a story or a run in another site.
 //! `embed-dialog.js` opens it and fills in the code.
 
-use figure::page_parts::header::other_language;
 use figure::page_parts::terms;
 use figure::{FrameHeights, Story};
 use text::Lang;
@@ -36,7 +35,7 @@ pub(crate) fn story_dialog(story: &Story, place: PageContext<'_>) -> Html {
     let steps = numbered_steps.enumerate().map(|(index, (step, number))| {
         (number.to_string(), format!("{}. {}", index + 1, step.title.get(lang)))
     });
-    let languages = [lang, other_language(lang)];
+    let languages = [lang, lang.other()];
     let languages = languages
         .map(|language| (language.tag()[..2].to_owned(), language.native_name().to_owned()));
     // An empty value stands for the default, the story's first release.

@@ -8,7 +8,7 @@ pub(crate) mod embedding;
 pub(crate) mod glossary;
 pub(crate) mod paths;
 
-use figure::page_parts::header::{SiteHeader, SiteSection, other_language};
+use figure::page_parts::header::{SiteHeader, SiteSection};
 use figure::{Story, issue_link};
 use yew::{Html, html};
 
@@ -17,7 +17,7 @@ use context::PageContext;
 /// The site's header for the page at path `name`, with a link to the page in the other language.
 pub(crate) fn header(current: SiteSection, name: &str, place: PageContext<'_>) -> Html {
     let PageContext { lang, root, .. } = place;
-    let translation = place.link_to(other_language(lang), name);
+    let translation = place.link_to(lang.other(), name);
     html! { <SiteHeader {lang} {root} {current} {translation} /> }
 }
 

@@ -68,7 +68,7 @@ fn uneven_waits(steps: &mut [RecordedStep]) -> Vec<&mut u64> {
 }
 
 #[derive(Clone, Copy)]
-enum Rounding {
+enum RoundingDirection {
     Down,
     Up,
 }
@@ -80,7 +80,7 @@ struct RoundingSearch<'a> {
     steps: Vec<RecordedStep>,
     ends: Vec<StepEnd>,
     /// For each uneven wait, the rounding that is known to change nothing.
-    roundings: Vec<Option<Rounding>>,
+    roundings: Vec<Option<RoundingDirection>>,
     plays_left: u64,
 }
 
@@ -88,11 +88,11 @@ impl RoundingSearch<'_> {
     /// Rounds these of the uneven waits down. If that changes an ending, each half of them is tried
     /// by itself, and a single wait is rounded up.
     fn round(&mut self, waits: Range<usize>) {
-        if self.try_rounding(waits.clone(), Rounding::Down) {
+        if self.try_rounding(waits.clone(), RoundingDirection::Down) {
             return;
         }
         if waits.len() == 1 {
-            self.try_rounding(waits, Rounding::Up);
+            self.try_rounding(waits, RoundingDirection::Up);
         } else {
             let middle = waits.start.midpoint(waits.end);
             self.round(waits.start..middle);
@@ -101,7 +101,7 @@ impl RoundingSearch<'_> {
     }
 
     /// Keeps the `rounding` of these waits if every step ends as before. Returns whether it did.
-    fn try_rounding(&mut self, waits: Range<usize>, rounding: Rounding) -> bool {
+    fn try_rounding(&mut self, waits: Range<usize>, rounding: RoundingDirection) -> bool {
         if self.plays_left == 0 {
             return false;
         }
@@ -116,12 +116,12 @@ impl RoundingSearch<'_> {
         is_harmless
     }
 
-    fn steps_with(&self, roundings: &[Option<Rounding>]) -> Vec<RecordedStep> {
+    fn steps_with(&self, roundings: &[Option<RoundingDirection>]) -> Vec<RecordedStep> {
         let mut steps = self.steps.clone();
         for (ms, rounding) in uneven_waits(&mut steps).into_iter().zip(roundings) {
             match rounding {
-                Some(Rounding::Down) => *ms -= *ms % SECOND,
-                Some(Rounding::Up) => *ms = ms.next_multiple_of(SECOND),
+                Some(RoundingDirection::Down) => *ms -= *ms % SECOND,
+                Some(RoundingDirection::Up) => *ms = ms.next_multiple_of(SECOND),
                 None => {}
             }
         }

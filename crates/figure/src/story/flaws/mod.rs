@@ -1,16 +1,16 @@
 //! Judges a story before it is published. A *flaw* is a line that says something which does not
 //! happen. The editor, `figure` and `render` all ask [`StoryCheck`], so they cannot disagree.
 //!
-//! The check plays the story several times, and `trial` is one such play. The parser finds the
+//! The check plays the story several times, and `play` is one such play. The parser finds the
 //! mistakes of a dial: see [`Scenario::dial_mistake`].
 
-mod trial;
+mod play;
 
 use scenario::{Run, Scenario, Step, Text};
 use sim::Release;
 
 use super::procedure::JqFilter;
-use trial::{Trial, TrialPurpose};
+use play::{CheckPlay, PlayPurpose};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryFlaw {
@@ -50,46 +50,46 @@ impl StoryFlaw {
 /// The check of a story, which can be played in slices.
 pub struct StoryCheck {
     /// First one for each release, in the story's order.
-    trials: Vec<Trial>,
+    plays: Vec<CheckPlay>,
 }
 
 impl StoryCheck {
     /// Without `jq`, the checks of an answer that `--jq` filters are reported as skipped.
     pub fn new(scenario: &Scenario, jq: Option<JqFilter>) -> StoryCheck {
-        let mut purposes: Vec<TrialPurpose> =
-            scenario.releases.into_iter().map(TrialPurpose::Release).collect();
+        let mut purposes: Vec<PlayPurpose> =
+            scenario.releases.into_iter().map(PlayPurpose::Release).collect();
 
         let has_verdict = |step: &Step| step.scenes.iter().any(|look| look.outcome.is_some());
         let is_comparison = scenario.releases.len() > 1;
         if is_comparison && scenario.steps.iter().any(|step| !step.optional && has_verdict(step)) {
-            purposes.push(TrialPurpose::Comparison);
+            purposes.push(PlayPurpose::Comparison);
         }
         for (index, step) in scenario.steps.iter().enumerate() {
             if step.optional && has_verdict(step) {
-                purposes.push(TrialPurpose::Cure(index));
+                purposes.push(PlayPurpose::Cure(index));
             }
         }
 
-        let trials = purposes.into_iter().map(|purpose| Trial::new(scenario, purpose, jq));
-        StoryCheck { trials: trials.collect() }
+        let plays = purposes.into_iter().map(|purpose| CheckPlay::new(scenario, purpose, jq));
+        StoryCheck { plays: plays.collect() }
     }
 
     /// The run of the story in each of its releases, for a caller that observes them too.
     pub fn release_runs(&mut self) -> impl Iterator<Item = &mut Run> {
         let release_count = self.scenario().releases.len();
-        self.trials.iter_mut().take(release_count).map(|trial| &mut trial.run)
+        self.plays.iter_mut().take(release_count).map(|play| &mut play.run)
     }
 
     fn scenario(&self) -> &Scenario {
-        self.trials[0].run.scenario()
+        self.plays[0].run.scenario()
     }
 
     /// Plays at most `slice_ms` of simulated time. Returns the flaws, once all has been played.
     pub fn work_slice(&mut self, slice_ms: u64) -> Option<Vec<StoryFlaw>> {
-        let Some(trial) = self.trials.iter_mut().find(|trial| !trial.is_over) else {
+        let Some(play) = self.plays.iter_mut().find(|play| !play.is_over) else {
             return Some(self.flaws());
         };
-        trial.work_slice(slice_ms);
+        play.work_slice(slice_ms);
         None
     }
 
@@ -102,10 +102,10 @@ impl StoryCheck {
         }
     }
 
-    /// The flaws of all trials. One that all releases share is listed once.
+    /// The flaws of all plays. One that all releases share is listed once.
     fn flaws(&self) -> Vec<StoryFlaw> {
         let scenario = self.scenario();
-        let found: Vec<StoryFlaw> = self.trials.iter().flat_map(Trial::flaws).collect();
+        let found: Vec<StoryFlaw> = self.plays.iter().flat_map(CheckPlay::flaws).collect();
         let is_in_all_releases = |is_same: &dyn Fn(&StoryFlaw) -> bool| {
             let has_flaw = |release| {
                 found.iter().any(|other| other.only_in == Some(release) && is_same(other))

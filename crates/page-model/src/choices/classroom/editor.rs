@@ -5,6 +5,7 @@
 //! and `outputs` checks and saves the story. `update/editor.rs` plays it after each edit. `review`
 //! judges it, `notes` words the result, and `question` asks before an edit deletes something.
 
+mod focus;
 mod notes;
 mod opening;
 mod outputs;
@@ -15,7 +16,7 @@ mod shared;
 use std::rc::Rc;
 
 use course::author::{
-    DraftField, OfferedGoals, OtherText, Remedy, SectionId, StepResult, StoryDraft,
+    DraftField, NoteFix, OfferedGoals, OtherText, SectionId, StepResult, StoryDraft,
 };
 use course::{Lesson, LessonFlaw};
 use scenario::story::{InputMode, SceneSpec, StoryLayout};
@@ -24,6 +25,10 @@ use view::Lang;
 
 use super::{Classroom, CoursePage};
 use crate::messages::{Effect, Update};
+use focus::focus_after_cancel;
+pub use focus::{
+    RELEASE_FIELD_ID, SECOND_RELEASE_FIELD_ID, SELECTED_STEP_ID, TASK_START_FIELD_ID, notes_id,
+};
 pub use notes::{Acceptance, DraftNote};
 #[cfg(test)]
 pub(crate) use opening::EXAMPLE;
@@ -32,21 +37,6 @@ pub use outputs::OutputMsg;
 pub use question::{EditQuestion, QUESTION_ID};
 use review::StoryReview;
 pub use shared::SharedStory;
-
-/// The ID of the selected step's part of the form.
-pub const SELECTED_STEP_ID: &str = "selected-step";
-pub const RELEASE_FIELD_ID: &str = "draft-release";
-pub const SECOND_RELEASE_FIELD_ID: &str = "draft-second-release";
-pub const TASK_START_FIELD_ID: &str = "task-from";
-
-/// The ID of the part of the form that has the notes about a section. A step has to be selected.
-pub fn notes_id(section: SectionId) -> String {
-    match section {
-        SectionId::Head => "head-notes".to_owned(),
-        SectionId::Step(_) => SELECTED_STEP_ID.to_owned(),
-        SectionId::Tail(index) => format!("closing-{index}"),
-    }
-}
 
 /// The wait that a new step ends with. Elections and PD's `Disconnected` take less than half of it.
 const NEW_STEP_WAIT: &str = "wait 1m";
@@ -91,7 +81,7 @@ pub enum Edit {
     SetView(Box<SceneSpec>),
     /// The words of the step at this index also hold for its new outcome.
     ConfirmWords(usize),
-    Remedy(Remedy),
+    Fix(NoteFix),
     /// Delete the section with this index among those after the steps.
     DeleteClosingSection(usize),
     SetReleases(Releases),
@@ -264,7 +254,7 @@ impl StoryEditor {
     /// Handles a message about the open story, and returns its effects.
     fn update(&mut self, msg: EditorMsg, lang: Lang) -> Vec<Effect> {
         let typing = self.typing.take();
-        // Any message but the loss of focus leaves a question unanswered.
+        // Every message dismisses the question, except `EndTyping`: focusing the question sends it.
         let question = if msg == EditorMsg::EndTyping { None } else { self.question.take() };
         let mut effects = Vec::new();
         match msg {
@@ -289,12 +279,8 @@ impl StoryEditor {
                 }
             }
             EditorMsg::CancelQuestion => {
-                let is_about_task = question.is_some_and(|question| {
-                    use Edit::{RemoveTask, SetTaskStart, ToggleGoal};
-                    matches!(question.edit, RemoveTask | SetTaskStart(_) | ToggleGoal(_))
-                });
-                let id = if is_about_task { TASK_START_FIELD_ID } else { SELECTED_STEP_ID };
-                effects.push(Effect::Focus(id.into()));
+                let id = question.map(|question| focus_after_cancel(&question.edit));
+                effects.extend(id.map(|id| Effect::Focus(id.into())));
             }
             EditorMsg::ShowNotes(section) => {
                 if let SectionId::Step(index) = section {
@@ -389,7 +375,7 @@ impl StoryEditor {
             Edit::Delete => draft.delete_step(selected),
             Edit::SetView(view) => draft.set_view(selected, &view),
             Edit::ConfirmWords(index) => draft.step_mut(index)?.confirm_words(),
-            Edit::Remedy(remedy) => draft.apply_remedy(&remedy),
+            Edit::Fix(fix) => draft.apply_fix(&fix),
             Edit::DeleteClosingSection(index) => draft.delete_closing_section(index),
             Edit::SetReleases(releases) => draft.set_releases(releases),
             Edit::SetLayout(layout) => draft.set_layout(layout),
@@ -414,33 +400,6 @@ impl StoryEditor {
             Edit::SetInput(mode) => draft.set_input_mode(mode),
         }
         focus_id.map(|id| Effect::Focus(id.into()))
-    }
-
-    /// The ID of the element that gets the focus after an edit whose own control goes away.
-    fn focus_after(&self, edit: &Edit) -> Option<&'static str> {
-        let is_comparison = self.draft.releases().is_some_and(|releases| releases.len() > 1);
-        match edit {
-            Edit::MoveUp
-            | Edit::MoveDown
-            | Edit::JoinWithPrevious
-            | Edit::Delete
-            | Edit::ConfirmWords(_)
-            | Edit::Remedy(_)
-            | Edit::DeleteClosingSection(_)
-            | Edit::RemoveTask => Some(SELECTED_STEP_ID),
-            Edit::AddTask | Edit::SetTaskStart(_) => Some(TASK_START_FIELD_ID),
-            Edit::SetReleases(releases) => match (is_comparison, releases.pair()) {
-                (false, Some(_)) => Some(SECOND_RELEASE_FIELD_ID),
-                (true, None) => Some(RELEASE_FIELD_ID),
-                (false, None) | (true, Some(_)) => None,
-            },
-            Edit::InsertStep(_)
-            | Edit::SetView(_)
-            | Edit::SetLayout(_)
-            | Edit::ToggleGoal(_)
-            | Edit::ToggleVariants
-            | Edit::SetInput(_) => None,
-        }
     }
 
     /// Writes the results of the played steps into the draft, except while the author types in its
@@ -478,11 +437,11 @@ impl StoryEditor {
     }
 
     /// A story that was given out keeps its ID from now on, because addresses may have it.
-    fn keep_address(&mut self) {
+    fn freeze_id(&mut self) {
         let before = self.stored_state();
-        self.draft.keep_id();
+        self.draft.freeze_id();
         for version in self.undo_stack.iter_mut().chain(&mut self.redo_stack) {
-            version.draft.keep_id();
+            version.draft.freeze_id();
         }
         self.needs_storing |= self.stored_state() != before;
     }
@@ -525,7 +484,7 @@ impl Classroom {
             );
             let mut effects = editor.update(msg, lang);
             if is_given_out {
-                editor.keep_address();
+                editor.freeze_id();
                 effects.extend(self.keep_handed_out());
             }
             return Update { redraw: true, effects };

@@ -53,8 +53,8 @@ impl PictureRuns {
         self.target.as_ref().map_or(0, |(_, inputs)| inputs.step_count())
     }
 
-    /// Asks for the picture after `step_count` steps of `story`. The runs go on whose started steps
-    /// are still the same.
+    /// Asks for the picture after `step_count` steps of `story`. Keeps each run whose started steps
+    /// have not changed.
     pub(super) fn request(&mut self, story: &Scenario, step_count: usize) {
         let inputs = PlayInputs::new(story, step_count);
         let mut runs = Vec::new();

@@ -8,7 +8,7 @@ use figure::drawing::{self, Drawing, SceneView};
 use figure::page_parts::action_bar::{
     SuggestedButton, action_bar, layers_button, releases_label, tour_progress, zoom_switch,
 };
-use figure::page_parts::header::{SiteHeader, SiteSection, other_language};
+use figure::page_parts::header::{SiteHeader, SiteSection};
 use figure::page_parts::screen::Screen;
 use figure::page_parts::{screen, terms};
 use figure::story::staging;
@@ -179,7 +179,7 @@ impl Poster {
     pub(crate) fn html(&self, page: &LivePage<'_>) -> Html {
         let LivePage { mode, name, place, .. } = *page;
         let PageContext { lang, root, .. } = place;
-        let other_lang = other_language(lang);
+        let other_lang = lang.other();
         let (current, translation) = match mode {
             AppMode::Lab => {
                 (SiteSection::Lab, format!("{root}{}", SiteSection::Lab.path(other_lang)))

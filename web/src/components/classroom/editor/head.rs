@@ -81,7 +81,7 @@ fn release_fields(fields: Fields<'_>, releases: Releases, story: &Scenario) -> H
     }
 }
 
-/// The fold with the address, the layout, the choice of development builds, and the head's other
+/// The fold with the ID, the layout, the choice of development builds, and the head's other
 /// texts.
 fn settings(fields: Fields<'_>) -> Html {
     let Fields { editor, lang, send, .. } = fields;
@@ -92,8 +92,8 @@ fn settings(fields: Fields<'_>) -> Html {
             <summary data-testid="story-settings">{ lang.text("editor-settings") }</summary>
             <div class="step-fields">
                 <label class="field">
-                    { lang.text("editor-address") }
-                    { fields.line(DraftField::Address, "editor-address") }
+                    { lang.text("editor-id") }
+                    { fields.line(DraftField::Id, "editor-id") }
                 </label>
                 { checkbox(text!(lang, "editor-talk"), "talk".into(), is_talk,
                     Edit::SetLayout(other_layout).into(), send) }

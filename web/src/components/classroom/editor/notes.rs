@@ -14,16 +14,16 @@ use page_model::choices::classroom::editor::{
 /// The notes about one section.
 pub(super) fn notes_at(fields: Fields<'_>, section: SectionId) -> Html {
     let notes = fields.notes.iter().filter(|note| note.section == section);
-    notes.map(|note| note_with_remedies(fields, note, &note.message)).collect()
+    notes.map(|note| note_with_fixes(fields, note, &note.message)).collect()
 }
 
-fn note_with_remedies(fields: Fields<'_>, note: &DraftNote, message: &str) -> Html {
+fn note_with_fixes(fields: Fields<'_>, note: &DraftNote, message: &str) -> Html {
     let Fields { lang, send, .. } = fields;
     html! {
         <div class="step-note" data-testid="step-note">
             <p>{ with_inline_code(message) }</p>
             <div class="editor-links">
-                { for note.remedies.iter().map(|(label_key, edit)| {
+                { for note.fixes.iter().map(|(label_key, edit)| {
                     link_button(lang, label_key, edit.clone().into(), send)
                 }) }
             </div>
@@ -44,7 +44,7 @@ pub(super) fn notes_summary(fields: Fields<'_>) -> Html {
             Some(number) => text!(lang, "editor-at-step", number, note = note.message),
             None => note.message.clone(),
         };
-        note_with_remedies(fields, note, &message)
+        note_with_fixes(fields, note, &message)
     };
 
     html! {

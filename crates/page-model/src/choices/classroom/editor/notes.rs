@@ -1,7 +1,7 @@
 //! The *notes* tell the author what is wrong with a draft, or what an edit has outdated. Each stands
 //! at its section, with the clicks that end it. Start at [`StoryEditor::notes`].
 
-use course::author::{Remedy, SectionId};
+use course::author::{NoteFix, SectionId};
 use figure::story::flaws::{FlawKind, StoryFlaw};
 use scenario::Scenario;
 use sim::Release;
@@ -14,7 +14,7 @@ pub struct DraftNote {
     pub section: SectionId,
     pub message: String,
     /// The edits that end it, each with the text key of its button.
-    pub remedies: Vec<(&'static str, Edit)>,
+    pub fixes: Vec<(&'static str, Edit)>,
 }
 
 /// Whether readers can get the story as it is.
@@ -29,11 +29,11 @@ pub enum Acceptance {
 
 impl DraftNote {
     fn new(section: SectionId, message: String) -> DraftNote {
-        DraftNote { section, message, remedies: Vec::new() }
+        DraftNote { section, message, fixes: Vec::new() }
     }
 
-    fn with_remedy(mut self, label_key: &'static str, remedy: Remedy) -> DraftNote {
-        self.remedies.push((label_key, Edit::Remedy(remedy)));
+    fn with_fix(mut self, label_key: &'static str, fix: NoteFix) -> DraftNote {
+        self.fixes.push((label_key, Edit::Fix(fix)));
         self
     }
 }
@@ -80,7 +80,7 @@ impl StoryEditor {
         let note = DraftNote::new(self.shown_section(self.draft.section_at_line(line)), message);
         let wrong_line = self.text.split('\n').nth(line.saturating_sub(1)).unwrap_or_default();
         if wrong_line.starts_with("dial ") {
-            note.with_remedy("editor-drop-dial", Remedy::DropDial)
+            note.with_fix("editor-drop-dial", NoteFix::DropDial)
         } else {
             note
         }
@@ -91,7 +91,7 @@ impl StoryEditor {
             Some(placeholder) => text!(lang, "editor-dial-unused", placeholder),
             None => parser_notice.to_owned(),
         };
-        DraftNote::new(SectionId::Head, message).with_remedy("editor-drop-dial", Remedy::DropDial)
+        DraftNote::new(SectionId::Head, message).with_fix("editor-drop-dial", NoteFix::DropDial)
     }
 
     /// The reasons why `figure` could not write the pages of a story that plays as it says.
@@ -99,7 +99,7 @@ impl StoryEditor {
         let mut notes = Vec::new();
         if self.draft.has_id_of_list() {
             let note = DraftNote::new(SectionId::Head, text!(lang, "editor-id-of-list"));
-            notes.push(note.with_remedy("editor-change-id", Remedy::ChangeId));
+            notes.push(note.with_fix("editor-change-id", NoteFix::ChangeId));
         }
 
         // A lesson needs no views, and a new step gets its view before the review ends.
@@ -107,14 +107,14 @@ impl StoryEditor {
         let has_view = story.steps.iter().any(|step| !step.scenes.is_empty());
         if has_steps && !has_view && story.exercise.is_none() && self.review.is_done() {
             let note = DraftNote::new(SectionId::Head, text!(lang, "editor-no-views"));
-            notes.push(note.with_remedy("editor-add-views", Remedy::AddViews));
+            notes.push(note.with_fix("editor-add-views", NoteFix::AddViews));
         }
         notes
     }
 
     fn flaw_notes(&self, lang: Lang) -> Vec<DraftNote> {
         let mut flaws = self.review.flaws();
-        // One note is enough for an `expect` section, because its remedy drops all of it.
+        // One note is enough for an `expect` section, because its fix drops all of it.
         flaws.dedup_by(|flaw, earlier| {
             matches!(flaw.kind, FlawKind::UnmetExpectation(_))
                 && self.draft.section_at_line(flaw.line) == self.draft.section_at_line(earlier.line)
@@ -143,24 +143,24 @@ impl StoryEditor {
             FlawKind::Refused { command, answer } => {
                 let release = flaw.only_in.map(Release::name);
                 note(text!(lang, "editor-refused", command, reason = answer.get(lang)))
-                    .with_remedy("editor-expect-refusal", Remedy::ExpectRefusal { line, release })
+                    .with_fix("editor-expect-refusal", NoteFix::ExpectRefusal { line, release })
             }
             FlawKind::UnmetCheck(check) => note(text!(lang, "editor-unmet-check", check))
-                .with_remedy("editor-drop-check", Remedy::DropCheck { line }),
+                .with_fix("editor-drop-check", NoteFix::DropCheck { line }),
             FlawKind::SkippedCheck(check) => note(text!(lang, "editor-skipped-check", check))
-                .with_remedy("editor-drop-check", Remedy::DropCheck { line }),
+                .with_fix("editor-drop-check", NoteFix::DropCheck { line }),
             FlawKind::UnmetExpectation(condition) => {
                 // An expectation is about the story's end, so it is shown at the last step.
                 let last_step = self.draft.steps().len().checked_sub(1);
                 let note = note(text!(lang, "editor-unmet-expectation", condition))
-                    .with_remedy("editor-drop-expectation", Remedy::DropExpectation { line });
+                    .with_fix("editor-drop-expectation", NoteFix::DropExpectation { line });
                 DraftNote { section: last_step.map_or(section, SectionId::Step), ..note }
             }
             FlawKind::MissingSubject(message) => note(message.get(lang).to_owned())
-                .with_remedy("editor-reset-view", Remedy::ResetView { line }),
+                .with_fix("editor-reset-view", NoteFix::ResetView { line }),
             FlawKind::FalseVerdict(words) => {
                 note(text!(lang, "editor-false-verdict", verdict = words.get(self.draft.lang())))
-                    .with_remedy("editor-drop-verdict", Remedy::DropVerdict { line })
+                    .with_fix("editor-drop-verdict", NoteFix::DropVerdict { line })
             }
         }
     }
@@ -173,7 +173,7 @@ impl StoryEditor {
                 notes.push(DraftNote {
                     section: SectionId::Step(index),
                     message: text!(lang, "editor-outcome-changed", before, now = result.outcome),
-                    remedies: vec![("editor-confirm", Edit::ConfirmWords(index))],
+                    fixes: vec![("editor-confirm", Edit::ConfirmWords(index))],
                 });
             }
         }
@@ -194,8 +194,8 @@ impl StoryEditor {
             };
             notes.push(
                 DraftNote::new(self.shown_section(id), message)
-                    .with_remedy("editor-drop-translation", Remedy::DropTranslations(id))
-                    .with_remedy("editor-keep-translation", Remedy::KeepTranslations(id)),
+                    .with_fix("editor-drop-translation", NoteFix::DropTranslations(id))
+                    .with_fix("editor-keep-translation", NoteFix::KeepTranslations(id)),
             );
         }
         notes

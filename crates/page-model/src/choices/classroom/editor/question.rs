@@ -54,7 +54,7 @@ impl StoryEditor {
             | Edit::ToggleVariants
             | Edit::SetInput(_)
             // The note has said what its button drops.
-            | Edit::Remedy(_) => None,
+            | Edit::Fix(_) => None,
         }
     }
 }

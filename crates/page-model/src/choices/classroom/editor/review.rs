@@ -9,27 +9,29 @@ use scenario::Scenario;
 const SLICE_MS: u64 = 500;
 
 pub(super) struct StoryReview {
-    /// See [`StoryDraft::lines_without_words`].
+    /// See [`StoryDraft::behavior_lines`].
     lines: Vec<(usize, String)>,
     progress: ReviewProgress,
 }
 
 enum ReviewProgress {
     NotBegun,
-    /// With the numbers that `lines` had when the check began.
-    Playing(StoryCheck, Vec<usize>),
+    Playing {
+        check: StoryCheck,
+        line_numbers_at_start: Vec<usize>,
+    },
     /// Each flaw with the index of its line in `lines`.
     Done(Vec<(usize, StoryFlaw)>),
 }
 
 impl StoryReview {
     pub(super) fn new(draft: &StoryDraft) -> StoryReview {
-        StoryReview { lines: draft.lines_without_words(), progress: ReviewProgress::NotBegun }
+        StoryReview { lines: draft.behavior_lines(), progress: ReviewProgress::NotBegun }
     }
 
     /// Follows an edit of the draft. The review begins again unless only words have changed.
     pub(super) fn follow_edit(&mut self, draft: &StoryDraft) {
-        let lines = draft.lines_without_words();
+        let lines = draft.behavior_lines();
         if !lines.iter().map(|(_, line)| line).eq(self.lines.iter().map(|(_, line)| line)) {
             self.progress = ReviewProgress::NotBegun;
         }
@@ -44,14 +46,16 @@ impl StoryReview {
     pub(super) fn work_slice(&mut self, scenario: &Scenario) {
         match &mut self.progress {
             ReviewProgress::NotBegun => {
-                let numbers = self.lines.iter().map(|(number, _)| *number).collect();
+                let line_numbers_at_start = self.lines.iter().map(|(number, _)| *number).collect();
                 // The page loads jq only for the console.
-                self.progress = ReviewProgress::Playing(StoryCheck::new(scenario, None), numbers);
+                let check = StoryCheck::new(scenario, None);
+                self.progress = ReviewProgress::Playing { check, line_numbers_at_start };
             }
-            ReviewProgress::Playing(check, numbers) => {
+            ReviewProgress::Playing { check, line_numbers_at_start } => {
                 let Some(flaws) = check.work_slice(SLICE_MS) else { return };
-                let with_index =
-                    |flaw: StoryFlaw| (numbers.partition_point(|number| *number < flaw.line), flaw);
+                let with_index = |flaw: StoryFlaw| {
+                    (line_numbers_at_start.partition_point(|number| *number < flaw.line), flaw)
+                };
                 self.progress = ReviewProgress::Done(flaws.into_iter().map(with_index).collect());
             }
             ReviewProgress::Done(_) => {}

@@ -9,7 +9,7 @@ use super::section::{Section, keyword};
 
 /// A `line` is a number in the draft's text, from 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Remedy {
+pub enum NoteFix {
     DropCheck {
         line: usize,
     },
@@ -40,40 +40,40 @@ pub enum Remedy {
 }
 
 impl StoryDraft {
-    pub fn apply_remedy(&mut self, remedy: &Remedy) {
-        match *remedy {
-            Remedy::DropCheck { line } => self.edit_line(line, |section, index| {
+    pub fn apply_fix(&mut self, fix: &NoteFix) {
+        match *fix {
+            NoteFix::DropCheck { line } => self.edit_line(line, |section, index| {
                 section.lines.remove(index);
             }),
-            Remedy::ExpectRefusal { line, release } => self.edit_line(line, |section, index| {
+            NoteFix::ExpectRefusal { line, release } => self.edit_line(line, |section, index| {
                 let limit = release.map(|name| format!("in {name} ")).unwrap_or_default();
                 section.lines.insert(index + 1, format!("    check {limit}refused"));
             }),
-            Remedy::ResetView { line } => {
+            NoteFix::ResetView { line } => {
                 let stores = self.initial_stores().join(",");
                 self.edit_line(line, |section, index| {
                     section.lines[index] = whole_cluster_look(&section.lines[index], &stores);
                 });
             }
-            Remedy::DropVerdict { line } => self.edit_line(line, drop_verdict),
-            Remedy::DropExpectation { line } => {
+            NoteFix::DropVerdict { line } => self.edit_line(line, drop_verdict),
+            NoteFix::DropExpectation { line } => {
                 if let (SectionId::Tail(index), _) = self.locate_line(line) {
                     self.tail.remove(index);
                 }
             }
-            Remedy::DropDial => self.drop_dial(),
-            Remedy::ChangeId => {
+            NoteFix::DropDial => self.drop_dial(),
+            NoteFix::ChangeId => {
                 let id = self.id().to_owned();
                 self.choose_id(&id);
             }
-            Remedy::AddViews => {
+            NoteFix::AddViews => {
                 let look = format!("look all on {}", self.initial_stores().join(","));
                 let setup_count = usize::from(self.is_setup(0));
                 for step in self.steps.iter_mut().skip(setup_count) {
                     step.ensure_look(look.clone());
                 }
             }
-            Remedy::DropTranslations(id) => {
+            NoteFix::DropTranslations(id) => {
                 let lang = self.translation_lang();
                 let Some(section) = self.section_at_mut(id) else { return };
                 // Removing a text renames only the later ones.
@@ -81,7 +81,7 @@ impl StoryDraft {
                     section.set_named_prose(name, lang, "");
                 }
             }
-            Remedy::KeepTranslations(id) => {
+            NoteFix::KeepTranslations(id) => {
                 if let Some(section) = self.section_at_mut(id) {
                     section.outdated_translations.clear();
                 }
@@ -114,7 +114,7 @@ impl StoryDraft {
     /// The dial's placeholder, if no command and no line of the cluster has it.
     pub fn unused_dial_placeholder(&self) -> Option<String> {
         let (placeholder, _) = self.dial_placeholder()?;
-        let lines = self.lines_without_words();
+        let lines = self.behavior_lines();
         let is_used = lines.iter().any(|(_, line)| line.contains(&placeholder));
         if is_used { None } else { Some(placeholder) }
     }

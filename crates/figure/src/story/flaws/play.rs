@@ -19,7 +19,7 @@ use crate::story::procedure::JqFilter;
 use crate::story::{ReleasePanel, line_checks, new_run, staging};
 
 #[derive(Clone, Copy)]
-pub(super) enum TrialPurpose {
+pub(super) enum PlayPurpose {
     /// The story in one release, as `regionscope run` plays it: for refusals, checks, views and
     /// expectations. If the story has no other release, also for its verdicts.
     Release(Release),
@@ -29,8 +29,8 @@ pub(super) enum TrialPurpose {
     Cure(usize),
 }
 
-pub(super) struct Trial {
-    purpose: TrialPurpose,
+pub(super) struct CheckPlay {
+    purpose: PlayPurpose,
     pub(super) run: Run,
     /// The indices of the steps that have yet to start.
     steps_to_play: VecDeque<usize>,
@@ -40,14 +40,18 @@ pub(super) struct Trial {
     pub(super) is_over: bool,
 }
 
-impl Trial {
-    pub(super) fn new(scenario: &Scenario, purpose: TrialPurpose, jq: Option<JqFilter>) -> Trial {
+impl CheckPlay {
+    pub(super) fn new(
+        scenario: &Scenario,
+        purpose: PlayPurpose,
+        jq: Option<JqFilter>,
+    ) -> CheckPlay {
         let mut steps_to_play: VecDeque<usize> =
             (0..scenario.steps.len()).filter(|index| !scenario.steps[*index].optional).collect();
         let flaws: Rc<RefCell<Vec<StoryFlaw>>> = Rc::default();
 
         let run = match purpose {
-            TrialPurpose::Release(release) => {
+            PlayPurpose::Release(release) => {
                 let mut run = new_run(scenario, &[release]);
                 // An answer and its checks depend on the cluster's state right after the request.
                 let (scenario, flaws) = (scenario.clone(), Rc::clone(&flaws));
@@ -57,14 +61,14 @@ impl Trial {
                 }));
                 run
             }
-            TrialPurpose::Comparison => new_run(scenario, &scenario.releases),
-            TrialPurpose::Cure(cure) => {
+            PlayPurpose::Comparison => new_run(scenario, &scenario.releases),
+            PlayPurpose::Cure(cure) => {
                 steps_to_play.retain(|index| *index < scenario.exercise_step());
                 steps_to_play.push_back(cure);
                 new_run(scenario, &scenario.releases[..1])
             }
         };
-        Trial { purpose, run, steps_to_play, playing_step: None, flaws, is_over: false }
+        CheckPlay { purpose, run, steps_to_play, playing_step: None, flaws, is_over: false }
     }
 
     pub(super) fn flaws(&self) -> Vec<StoryFlaw> {
@@ -93,7 +97,7 @@ impl Trial {
         }
 
         // The `expect` lines apply at the scenario's end, which may be after its last step.
-        if let TrialPurpose::Release(release) = self.purpose {
+        if let PlayPurpose::Release(release) = self.purpose {
             let end = self.run.scenario().end;
             if can_advance && self.run.now() < end && !self.run.scenario().expectations.is_empty() {
                 self.run.advance(slice_end.min(end));
@@ -107,12 +111,12 @@ impl Trial {
     /// Checks the step at `index`, which has just ended.
     fn check_step(&self, index: usize) {
         let judges_verdicts = match self.purpose {
-            TrialPurpose::Release(release) => {
+            PlayPurpose::Release(release) => {
                 self.check_looks(index, release);
                 self.run.scenario().releases.len() == 1
             }
-            TrialPurpose::Comparison => true,
-            TrialPurpose::Cure(cure) => index == cure,
+            PlayPurpose::Comparison => true,
+            PlayPurpose::Cure(cure) => index == cure,
         };
         if judges_verdicts {
             self.check_verdicts(index);

@@ -34,7 +34,7 @@ impl StoryDraft {
         match id_from_words(typed) {
             Some(id) => {
                 self.set_id(&id);
-                self.keep_id();
+                self.freeze_id();
             }
             None => self.name_after_title(),
         }
@@ -50,7 +50,7 @@ impl StoryDraft {
     }
 
     /// Leaves the ID as it is from now on, because others may rely on it.
-    pub fn keep_id(&mut self) {
+    pub fn freeze_id(&mut self) {
         self.id_follows_title = false;
     }
 }
