@@ -1,10 +1,12 @@
 // Keeps the picture in its place when a caption, the headline or the sentence, is long. The style
 // sheet reserves a height for each. A caption that needs more gets smaller type, down to a limit.
-// Beyond that limit it pushes the picture down, so no word is ever hidden.
+// Beyond that limit it pushes the picture down, so no word is ever hidden. Only a caption that would
+// push the controls out of the window scrolls.
 
 const CAPTIONS = ".screen-headline > h1, .screen-sentence > p";
 const MIN_FONT_PX = 13;
 const MIN_SCALE = 0.6;
+const MAX_WINDOW_SHARE = 0.3;
 
 /**
  * The text and the page's layout for which each caption was last fitted.
@@ -14,7 +16,7 @@ const fittedFor = new WeakMap();
 
 /** @param {HTMLElement} caption */
 const fit = (caption) => {
-  caption.style.removeProperty("font-size");
+  Object.assign(caption.style, { fontSize: "", maxHeight: "", overflowY: "" });
   const row = getComputedStyle(caption.parentElement ?? caption);
   const room = parseFloat(row.minHeight) - parseFloat(row.paddingTop) - parseFloat(row.paddingBottom);
   const fullSize = parseFloat(getComputedStyle(caption).fontSize);
@@ -27,6 +29,9 @@ const fit = (caption) => {
     size = Math.max(minSize, size - 1);
     caption.style.fontSize = `${size}px`;
   }
+
+  const maxHeight = Math.max(room, MAX_WINDOW_SHARE * innerHeight);
+  if (caption.clientHeight > maxHeight) Object.assign(caption.style, { maxHeight: `${maxHeight}px`, overflowY: "auto" });
 };
 
 // The picture changes the document in every frame, so only a caption that has changed is measured.
