@@ -308,6 +308,7 @@ site-plan = Check your cluster
 basics-review = Review the terms
 basics-ending = You can now follow a real TiKV bug.
 basics-ending-hint = A short tour replays that bug next. To review a term, select it.
+basics-ending-review = To review a term, select it.
 basics-tour = Take the tour
 basics-store = Store
 basics-store-means = The other pages call a server a store

@@ -273,6 +273,7 @@ site-plan = 检查你的集群
 basics-review = 回顾术语
 basics-ending = 现在你可以看懂一个真实的 TiKV bug 了。
 basics-ending-hint = 接下来的导览会重现它。选择术语可以回看对应的步骤。
+basics-ending-review = 选择术语可以回看对应的步骤。
 basics-tour = 开始导览
 basics-store = Store
 basics-store-means = 其他页面对服务器的称呼

@@ -26,20 +26,23 @@ look all on 4
     #[test]
     fn a_talk_has_its_stories_in_the_order_of_the_arguments_and_one_simulation() -> Result<()> {
         let folder = Folder::new()?;
-        folder.put("own.scn", RUNBOOK)?;
+        folder.put("a.scn", RUNBOOK)?;
+        folder.put("b.scn", OUTAGE)?;
 
-        folder.succeeds("figure own.scn basics 6107 --single-file --address https://a.example/")?;
+        folder.succeeds("figure a.scn basics b.scn --single-file --address https://a.example/")?;
 
         let talk = fs::read_to_string(folder.path("talk.html"))?;
         let stories: Vec<&str> = talk.split(" data-story=\"").skip(1).collect();
         let ids: Vec<_> = stories.iter().filter_map(|story| story.split('"').next()).collect();
-        assert_eq!(ids, ["runbook", "basics", "pd-6107"]);
+        assert_eq!(ids, ["runbook", "basics", "outage"]);
         assert_eq!(talk.matches("id=\"packed-lab\"").count(), 1);
         let having = |class: &str| -> Vec<bool> {
             stories.iter().map(|story| story.contains(&format!("class=\"{class}\""))).collect()
         };
         assert_eq!(having("opening-address"), [true, false, false]);
         assert_eq!(having("closing-address"), [false, false, true]);
+        let promises_tour = talk.contains(view::Lang::En.text("basics-ending-hint"));
+        assert!(!promises_tour, "a single file has no tour");
         Ok(())
     }
 
@@ -47,9 +50,10 @@ look all on 4
     fn a_talk_has_the_commands_of_a_runbook_without_its_waits_and_side_errors() -> Result<()> {
         let folder = Folder::new()?;
         folder.put("outage.scn", OUTAGE)?;
+        folder.put("other.scn", RUNBOOK)?;
 
         folder.succeeds("figure outage.scn --single-file")?;
-        folder.succeeds("figure outage.scn basics --single-file")?;
+        folder.succeeds("figure outage.scn other.scn --single-file")?;
 
         let shown = |name: &str| -> Result<[bool; 3]> {
             let page = fs::read_to_string(folder.path(name))?;

@@ -73,14 +73,16 @@ pub(super) fn terms_slide(story: &Story, place: PageContext<'_>) -> Html {
             </>
         }
     };
+    let tour = tour_link(story, place);
+    let hint_key = if tour.is_some() { "basics-ending-hint" } else { "basics-ending-review" };
     html! {
         <>
             <hgroup>
                 <h2>{ lang.text("basics-ending") }</h2>
-                <p>{ lang.text("basics-ending-hint") }</p>
+                <p>{ lang.text(hint_key) }</p>
             </hgroup>
             <dl class="closing-terms">{ for TERMS.map(row) }</dl>
-            if let Some(href) = tour_link(story, place) {
+            if let Some(href) = tour {
                 <a class="to-tour" {href} target="_blank">{ lang.text("basics-tour") }</a>
             }
         </>
