@@ -36,40 +36,68 @@ fn attribute(markup: &str, name: &str) -> Result<f64> {
     Ok(rest.split('"').next().unwrap_or_default().parse()?)
 }
 
-/// Checks that an SVG file draws these texts within its width, and above its scene.
-fn assert_draws(output: &str, svg: &str, fields: &[&str], lang: Lang) -> Result<()> {
+/// The lines above an SVG file's scene. Checks that they lie within the file's width, and that they
+/// leave the scene its place.
+fn heading_lines<'a>(output: &str, svg: &'a str) -> Result<Vec<&'a str>> {
     /// The width of a digit in common fonts, in ems.
     const DIGIT_EMS: f64 = 0.55;
 
     // The file's title and description are not drawn.
     let (head, drawn) = svg.split_once("</style>").context("it has a style sheet")?;
-    assert_has(output, drawn, fields, lang);
-
     let (heading, scene) = drawn.split_once("<g transform=\"translate(").context("a scene")?;
     let scene_top: f64 = scene.split([' ', ')']).nth(1).context("its corner")?.parse()?;
     assert!(scene_top < 0.75 * attribute(head, "height")?, "{output} has no room for its scene");
-    for line in heading.lines().filter(|line| line.starts_with("<text")) {
+
+    let lines: Vec<&str> = heading.lines().filter(|line| line.starts_with("<text")).collect();
+    for line in &lines {
         let digits = plain_text(line).chars().filter(char::is_ascii_digit).count() as f64;
         let right = attribute(line, "x")? + digits * DIGIT_EMS * attribute(line, "font-size")?;
         assert!(right < attribute(head, "width")?, "{output} is too narrow for {line}");
         assert!(attribute(line, "y")? < scene_top, "{output} has its scene over {line}");
     }
+    Ok(lines)
+}
+
+fn assert_draws(output: &str, svg: &str, fields: &[&str], lang: Lang) -> Result<()> {
+    assert_has(output, &heading_lines(output, svg)?.concat(), fields, lang);
     Ok(())
 }
 
 #[test]
-fn slides_pictures_and_animations_draw_all_words_of_their_step() -> Result<()> {
+fn a_steps_slides_have_all_its_words_in_a_font_for_an_audience() -> Result<()> {
     let story = story()?;
     for lang in Lang::ALL {
-        let mut stills = slides::animation_frames(&story, lang);
-        stills.retain(|frame| frame.is_still);
-        assert_eq!(stills.len(), STEP_FIELDS.len());
+        let mut all_slides = Vec::new();
+        for (step, fields) in story.steps.iter().zip(STEP_FIELDS) {
+            let slides = slides::slides(&story, step, lang);
+            let mut lines = Vec::new();
+            for slide in &slides {
+                assert_eq!(attribute(slide, "height")?, f64::from(SLIDE_SIZE.1));
+                lines.extend(heading_lines("a slide", slide)?);
+            }
+            for line in &lines {
+                assert!(attribute(line, "font-size")? >= 17.0, "{line}");
+            }
 
-        for ((step, fields), still) in story.steps.iter().zip(STEP_FIELDS).zip(stills) {
-            let [slide] = &slides::slides(&story, step, lang)[..] else { panic!("one slide") };
-            assert_draws("a slide", slide, fields, lang)?;
-            assert_eq!(attribute(slide, "height")?, f64::from(SLIDE_SIZE.1));
-            assert_draws("an animation", &still.svg, fields, lang)?;
+            // Each slide repeats the title between the parts of the sentence.
+            let (titles, sentence): (Vec<&str>, Vec<&str>) =
+                lines.into_iter().partition(|line| line.contains("font-weight"));
+            assert_has("the slides", &[titles, sentence].concat().concat(), fields, lang);
+            all_slides.extend(slides);
+        }
+
+        let frames = slides::animation_frames(&story, lang).into_iter();
+        let stills: Vec<_> = frames.filter(|frame| frame.is_still).map(|frame| frame.svg).collect();
+        assert!(stills == all_slides, "the animation lacks a slide");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_single_picture_of_a_step_has_all_its_words() -> Result<()> {
+    let story = story()?;
+    for lang in Lang::ALL {
+        for (step, fields) in story.steps.iter().zip(STEP_FIELDS) {
             assert_draws("a picture", &step_view::svg_file(&story, step, lang), fields, lang)?;
 
             let scene = step.drawing(SLIDE_SCENE_SIZE, lang);

@@ -10,7 +10,7 @@ use yew::virtual_dom::VTag;
 use yew::{Html, html};
 
 use super::canvas::svg::{element, px};
-use super::file_heading::FileHeading;
+use super::file_heading::{FileHeading, HeadingRoom, split_sentence};
 use crate::drawing::{Drawing, PICTURE_CSS, TOKENS_CSS};
 
 /// One row of text below a drawing.
@@ -91,6 +91,14 @@ pub const SLIDE_SIZE: (u32, u32) = (1280, 720);
 /// The size available to a slide's scene. Its smallest text is 2.5% of the slide's height.
 pub const SLIDE_SCENE_SIZE: Size = Size { width: 1200, height: 530, font: 18 };
 
+const SLIDE_LEFT_MARGIN: f64 = 40.0;
+const SLIDE_TOP_MARGIN: f64 = 20.0;
+const SLIDE_BOTTOM_MARGIN: f64 = 24.0;
+const GAP_ABOVE_SCENE: f64 = 6.0;
+
+/// A procedure takes its room from the scene's bottom, so the top is the same on every slide.
+const SLIDE_SCENE_TOP: f64 = (SLIDE_SIZE.1 - SLIDE_SCENE_SIZE.height) as f64 - SLIDE_BOTTOM_MARGIN;
+
 /// The height of a row of a procedure.
 const ROW_HEIGHT: u32 = 26;
 
@@ -110,6 +118,25 @@ pub(crate) fn slide_scene_size(row_count: usize) -> Size {
     Size { height: SLIDE_SCENE_SIZE.height - rows_height(row_count), ..SLIDE_SCENE_SIZE }
 }
 
+fn slide_scene_bottom(row_count: usize) -> f64 {
+    SLIDE_SCENE_TOP + f64::from(slide_scene_size(row_count).height)
+}
+
+/// A slide's heading may take up to half of the scene's height.
+fn heading_room(row_count: usize) -> HeadingRoom {
+    HeadingRoom {
+        corner: (SLIDE_LEFT_MARGIN, SLIDE_TOP_MARGIN),
+        width: f64::from(SLIDE_SCENE_SIZE.width),
+        usual_bottom: SLIDE_SCENE_TOP - GAP_ABOVE_SCENE,
+        lowest_bottom: SLIDE_SCENE_TOP.midpoint(slide_scene_bottom(row_count)),
+    }
+}
+
+/// The parts of a sentence that is too long for one slide with `reserved_rows`, or else the whole.
+pub(crate) fn sentence_parts(headline: &str, sentence: &str, reserved_rows: usize) -> Vec<String> {
+    split_sentence(headline, sentence, heading_room(reserved_rows))
+}
+
 /// An SVG file of a light 16:9 slide: a heading and the drawing. The drawing's top is the same on
 /// every slide, so that slides can serve as frames of an animation. Only a very long heading takes
 /// room from the drawing.
@@ -127,29 +154,16 @@ pub(crate) fn slide_file_with_rows(
     reserved_rows: usize,
     drawing: &Drawing,
 ) -> String {
-    const LEFT_MARGIN: f64 = 40.0;
-    const TOP_MARGIN: f64 = 20.0;
-    const BOTTOM_MARGIN: f64 = 24.0;
-    const GAP_ABOVE_SCENE: f64 = 6.0;
-
     let (slide_width, slide_height) = SLIDE_SIZE;
     let width = f64::from(slide_width);
     let height = f64::from(slide_height);
     let scene_width = f64::from(SLIDE_SCENE_SIZE.width);
-    // The rows take their room from the scene's bottom, so its top is the same on every slide.
-    let usual_top = height - BOTTOM_MARGIN - f64::from(SLIDE_SCENE_SIZE.height);
-    let scene_bottom = usual_top + f64::from(slide_scene_size(reserved_rows).height);
+    let scene_bottom = slide_scene_bottom(reserved_rows);
 
-    let FileHeading { mut lines, bottom: heading_bottom } = FileHeading::for_slide(
-        headline,
-        sentence,
-        scene_width,
-        (LEFT_MARGIN, TOP_MARGIN),
-        usual_top - GAP_ABOVE_SCENE,
-        usual_top.midpoint(scene_bottom),
-    );
-    lines.extend(row_lines(rows, LEFT_MARGIN, scene_bottom));
-    let scene_top = usual_top.max(heading_bottom + GAP_ABOVE_SCENE);
+    let FileHeading { mut lines, bottom: heading_bottom } =
+        FileHeading::for_slide(headline, sentence, heading_room(reserved_rows));
+    lines.extend(row_lines(rows, SLIDE_LEFT_MARGIN, scene_bottom));
+    let scene_top = SLIDE_SCENE_TOP.max(heading_bottom + GAP_ABOVE_SCENE);
     let scene_height = scene_bottom - scene_top;
 
     // A scene with many stores is too large, and has to be scaled down.

@@ -48,7 +48,8 @@ pub use canvas::svg::{SceneView, element, opacity_text, px};
 use cards::{caches, stores};
 use close_view::{application, region_detail};
 pub(crate) use file::{
-    ROW_WIDTH, RowKind, TextRow, slide_file_with_rows, slide_scene_size, svg_file_with_rows,
+    ROW_WIDTH, RowKind, TextRow, sentence_parts, slide_file_with_rows, slide_scene_size,
+    svg_file_with_rows,
 };
 pub use file::{SLIDE_SCENE_SIZE, SLIDE_SIZE, export, export_slide, slide_file, svg_file};
 pub use motion::messages::DrawnMessage;

@@ -9,8 +9,8 @@ use text::Lang;
 use super::procedure::rows::line_rows;
 use crate::Story;
 use crate::drawing::{
-    Drawing, MOVEMENT_MS, Movement, ROW_WIDTH, RowKind, TextRow, slide_file_with_rows,
-    slide_scene_size,
+    Drawing, MOVEMENT_MS, Movement, ROW_WIDTH, RowKind, TextRow, sentence_parts,
+    slide_file_with_rows, slide_scene_size,
 };
 use crate::story::PlayedStep;
 
@@ -42,7 +42,7 @@ pub struct SlideFrame {
 }
 
 /// The slides of one step: its title, its sentence, its scene and the lines below that.
-/// There is more than one if the procedure does not fit.
+/// There is more than one if the sentence or the procedure does not fit.
 pub fn slides(story: &Story, step: &PlayedStep, lang: Lang) -> Vec<String> {
     let slides = StepSlides::new(story, step, lang);
     (0..slides.parts.len()).map(|part| slides.file(part, &slides.drawing)).collect()
@@ -62,33 +62,53 @@ pub fn part_ending(part: usize) -> String {
 /// The content of a step's slides.
 struct StepSlides<'a> {
     title: &'a str,
-    sentence: String,
     drawing: Drawing,
-    /// The rows of each slide. There is at least one slide.
-    parts: Vec<Vec<TextRow>>,
+    /// There is at least one slide.
+    parts: Vec<SlidePart>,
     reserved_rows: usize,
+}
+
+/// The texts of one of a step's slides.
+struct SlidePart {
+    sentence: String,
+    rows: Vec<TextRow>,
 }
 
 impl<'a> StepSlides<'a> {
     fn new(story: &Story, step: &'a PlayedStep, lang: Lang) -> StepSlides<'a> {
+        let title = step.title.get(lang);
         let reserved_rows = reserved_rows(story, lang);
+        // The title needs room for its count too.
+        let sentences = sentence_parts(&counted(title, 9, 9), &step.sentence(lang), reserved_rows);
+        let rows = split_into_parts(&rows_by_line(story, step, lang), reserved_rows);
+
+        // The end of the sentence stays above a procedure that continues.
+        let part = |index: usize| SlidePart {
+            sentence: sentences[index.min(sentences.len() - 1)].clone(),
+            rows: rows.get(index).cloned().unwrap_or_default(),
+        };
         StepSlides {
-            title: step.title.get(lang),
-            sentence: step.sentence(lang),
+            title,
             drawing: step.drawing(slide_scene_size(reserved_rows), lang),
-            parts: split_into_parts(&rows_by_line(story, step, lang), reserved_rows),
+            parts: (0..sentences.len().max(rows.len())).map(part).collect(),
             reserved_rows,
         }
     }
 
-    /// One slide as an SVG file. If the step has several, the title ends with a count like "(2/3)".
+    /// One slide as an SVG file. If the step has several, the title ends with their count.
     fn file(&self, part: usize, drawing: &Drawing) -> String {
         let title = match self.parts.len() {
             1 => self.title.to_owned(),
-            count => format!("{} ({}/{count})", self.title, part + 1),
+            count => counted(self.title, part + 1, count),
         };
-        slide_file_with_rows(&title, &self.sentence, &self.parts[part], self.reserved_rows, drawing)
+        let SlidePart { sentence, rows } = &self.parts[part];
+        slide_file_with_rows(&title, sentence, rows, self.reserved_rows, drawing)
     }
+}
+
+/// A title with a count like "(2/3)".
+fn counted(title: &str, number: usize, count: usize) -> String {
+    format!("{title} ({number}/{count})")
 }
 
 /// The rows of each line below a step's scene.
@@ -148,9 +168,9 @@ pub fn animation_frames(story: &Story, lang: Lang) -> Vec<SlideFrame> {
         }
 
         // A still frame for each slide, which is shown longer if it has more text.
-        for (part, rows) in slides.parts.iter().enumerate() {
+        for (part, SlidePart { sentence, rows }) in slides.parts.iter().enumerate() {
             let row_bytes: usize = rows.iter().map(|row| row.text.len()).sum();
-            let text_bytes = (slides.title.len() + slides.sentence.len() + row_bytes) as u32;
+            let text_bytes = (slides.title.len() + sentence.len() + row_bytes) as u32;
             let duration_ms = (MIN_STILL_MS + READING_MS_PER_BYTE * text_bytes).min(MAX_STILL_MS);
             let svg = slides.file(part, &slides.drawing);
             frames.push(SlideFrame { svg, duration_ms, is_still: true });
