@@ -139,6 +139,17 @@ fn a_short_verdict_is_whole_in_a_picture_of_any_size() -> Result<()> {
 }
 
 #[test]
+fn both_verdicts_follow_the_caption_if_either_release_asks_for_messages() -> Result<()> {
+    let mut looks = wordy_story::scenario()?.steps[1].scenes.clone();
+    looks[0].shows_sequence = true;
+
+    let sentence = figure::story::staging::step_sentence(looks.iter(), Lang::En);
+
+    assert!(sentence.ends_with("8.5.8: Neither reads nor writes are possible now"), "{sentence}");
+    Ok(())
+}
+
+#[test]
 fn the_markdown_page_has_all_words() -> Result<()> {
     let files = site::markdown_files(&story()?);
     for (path, lang) in [("wordy.md", Lang::En), ("zh/wordy.md", Lang::Zh)] {

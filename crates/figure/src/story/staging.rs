@@ -223,22 +223,25 @@ pub fn step_sentence<'a>(specs: impl Iterator<Item = &'a SceneSpec>, lang: Lang)
     if let [only] = narrated[..] {
         parts.push(only.sentence.get(lang).to_owned());
     } else {
-        parts.extend(narrated.iter().map(|spec| said_of(spec, spec.sentence.get(lang), lang)));
+        parts.extend(
+            narrated.iter().map(|spec| with_release_prefix(spec, spec.sentence.get(lang), lang)),
+        );
     }
 
+    // The headings of a picture of messages have room for an outcome only on a wide screen.
+    let shows_messages = specs.iter().any(|spec| spec.shows_sequence);
     for spec in specs {
-        // The heading of a picture of messages has room for an outcome only on a wide screen.
         if let Some((_, outcome)) = &spec.outcome
-            && (spec.shows_sequence || !fits_heading(outcome.get(lang)))
+            && (shows_messages || !fits_heading(outcome.get(lang)))
         {
-            parts.push(said_of(spec, outcome.get(lang), lang));
+            parts.push(with_release_prefix(spec, outcome.get(lang), lang));
         }
     }
     parts.join(" ")
 }
 
 /// A `sentence` of a scene spec, after the name of its release if it has one.
-fn said_of(spec: &SceneSpec, sentence: &str, lang: Lang) -> String {
+fn with_release_prefix(spec: &SceneSpec, sentence: &str, lang: Lang) -> String {
     let Some(spec_release) = spec.release else { return sentence.to_owned() };
     let name = release_label(spec_release, lang);
     text!(lang, "figure-said-of", release = name.trim_start_matches("TiKV "), sentence)
