@@ -3,7 +3,7 @@
 use anyhow::Result;
 use figure::Story;
 use site::results::dial_marks::marks_for;
-use site::{Bundle, Files, TalkStory};
+use site::{Bundle, Files, StoryWithMarks};
 use view::Lang;
 
 /// The site of an author's own scenario.
@@ -14,10 +14,10 @@ pub fn own_site(bundle: &Bundle, story: Story) -> Result<Files> {
 
 /// The story as one HTML file.
 pub fn single_file(story: &Story, lang: Lang, bundle: &Bundle) -> Result<String> {
-    site::single_file(&[talk_story(story.clone())?], lang, bundle, None)
+    site::single_file(&[with_marks(story.clone())?], lang, bundle, None)
 }
 
-/// The story as a part of a single file.
-pub fn talk_story(story: Story) -> Result<TalkStory> {
-    Ok(TalkStory { marks: marks_for(&story.scenario)?, story })
+/// The story with the marks of its dial.
+pub fn with_marks(story: Story) -> Result<StoryWithMarks> {
+    Ok(StoryWithMarks { marks: marks_for(&story.scenario)?, story })
 }

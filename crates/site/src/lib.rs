@@ -45,7 +45,7 @@ pub use generator::figure_folder::{FigureFolder, has_story, would_replace_list};
 pub use generator::manifest::FILE as MANIFEST;
 pub use generator::on_demand::OnDemand;
 pub use generator::scorm::{ScormCourse, scorm_package};
-pub use generator::single_file::{TalkStory, is_single_file, single_file};
+pub use generator::single_file::{StoryWithMarks, is_single_file, single_file};
 pub use layout::document::render_html;
 pub use layout::paths::live_page;
 pub use pages::markdown::markdown_files;

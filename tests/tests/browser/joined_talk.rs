@@ -7,7 +7,7 @@ use figure::Story;
 use scenario::library;
 use serde_json::json;
 use site::Bundle;
-use tests::export::talk_story;
+use tests::export::with_marks;
 use tests::keys::{PAGE_DOWN, PAGE_UP};
 use tests::page::{reload, wait_for_text};
 use tests::wordy_story::{self, words};
@@ -34,7 +34,7 @@ const PRINTED_SLIDES: &str = "dispatchEvent(new Event('beforeprint'));
 fn a_remote_leads_through_all_words_of_a_joined_talk_which_also_prints() -> Result<()> {
     let incident = Story::from_scenario(&library::load("pd-6107").context("it is an incident")?);
     let wordy = Story::from_scenario(&wordy_story::scenario()?);
-    let talk = [talk_story(wordy)?, talk_story(incident.clone())?];
+    let talk = [with_marks(wordy)?, with_marks(incident.clone())?];
     let bundle = Bundle::from_site(&project::root().join("dist"))?;
     let folder = tempfile::tempdir()?;
     let file = folder.path().join("talk.html");

@@ -170,7 +170,7 @@ mod slow {
     fn the_first_failed_run_is_underlined_and_replaces_the_storys_own() {
         let story = Story::from_scenario(&library::load("pd-6107").expect("it is in the library"));
         let by_value = vec![vec![[true, true, false, false, true], NEVER]; 3];
-        let talk = [site::TalkStory { story, marks: Some(DialMarks { by_value }) }];
+        let talk = [site::StoryWithMarks { story, marks: Some(DialMarks { by_value }) }];
         let page = site::single_file(&talk, Lang::En, &bundle(), None);
         let page = page.expect("the bundle is complete");
 

@@ -13,7 +13,7 @@ use scenario::Scenario;
 use scenario::story::StoryLayout;
 use scenario::withdrawn::Withdrawals;
 use site::results::dial_marks;
-use site::{Bundle, FigureFolder, Files, TalkStory};
+use site::{Bundle, FigureFolder, Files, StoryWithMarks};
 
 use super::site::parse_address;
 use crate::folder::{self, FolderKind};
@@ -100,12 +100,14 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
         };
 
         let mut story = play_story(&scenario);
+        // Only playing shows whether a story is a runbook. A talk records other answers, so such a
+        // story is played again.
         if is_joined && story.is_runbook() {
             terminal::print_note("In a talk, this story shows its commands without its waits");
             scenario.layout = StoryLayout::Talk;
             story = Story::with_jq(&scenario, transcript::apply_jq_filter);
         }
-        stories.push(TalkStory { story, marks });
+        stories.push(StoryWithMarks { story, marks });
     }
 
     let bundle = options.source.read()?;
@@ -156,7 +158,11 @@ fn load_scenarios(options: &Options) -> Result<Vec<Scenario>> {
 }
 
 /// Writes the stories as one HTML file, and returns its path.
-fn write_single_file(stories: &[TalkStory], bundle: &Bundle, options: &Options) -> Result<PathBuf> {
+fn write_single_file(
+    stories: &[StoryWithMarks],
+    bundle: &Bundle,
+    options: &Options,
+) -> Result<PathBuf> {
     let default_name = match stories {
         [only] => only.story.id.as_str(),
         _ => TALK_NAME,
@@ -180,7 +186,7 @@ fn write_single_file(stories: &[TalkStory], bundle: &Bundle, options: &Options) 
 
 /// Writes a story's pages into their folder, and returns the path of the page to open.
 fn write_folder(
-    TalkStory { story, marks }: TalkStory,
+    StoryWithMarks { story, marks }: StoryWithMarks,
     bundle: &Bundle,
     options: &Options,
 ) -> Result<PathBuf> {

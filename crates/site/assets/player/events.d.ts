@@ -66,7 +66,7 @@ export type Effect =
   | { type: "enter-slide" }
   | { type: "scroll-to-story" }
   | { type: "scroll-below" }
-  /** Ends this player. That of the talk's story with this index begins with the event `opening`, or else where the address says. */
+  /** Ends this player, and starts that of story `index` with `opening`. Without one, it opens at the address. */
   | { type: "open-story"; index: number; opening?: PlayerEvent }
   | { type: "open-tour" }
   | { type: "open-notes" }

@@ -5,7 +5,7 @@ import { stepNumber } from "./state.js";
 /** @import { Page } from "./page.js" */
 /** @import { State } from "./state.js" */
 
-/** The share of the story's height from which the words above a picture count as long. */
+/** Words above a picture are long if they take more than this share of the story's height. */
 export const WORDS_SHARE = 0.3;
 
 /** The sizes that words may shrink to. The smallest can still be read from the back of the room. */

@@ -25,8 +25,7 @@ const PACKED_LAB: &str = r#"<script type="text/plain" id="packed-lab">"#;
 /// The zlib compression level, on a scale up to 10.
 const COMPRESSION_LEVEL: u8 = 7;
 
-/// One story of a single file.
-pub struct TalkStory {
+pub struct StoryWithMarks {
     pub story: Story,
     /// The marks of its dial, if it has one.
     pub marks: Option<DialMarks>,
@@ -38,7 +37,7 @@ pub struct TalkStory {
 /// # Errors
 /// If there is no story, or the bundle is incomplete.
 pub fn single_file(
-    stories: &[TalkStory],
+    stories: &[StoryWithMarks],
     lang: Lang,
     bundle: &Bundle,
     address: Option<&str>,
@@ -71,7 +70,7 @@ pub fn single_file(
     );
     let with_results: Vec<_> = stories
         .iter()
-        .map(|TalkStory { story, marks }| (story, StoryResults::new(story, marks.clone())))
+        .map(|StoryWithMarks { story, marks }| (story, StoryResults::new(story, marks.clone())))
         .collect();
     Ok(story::single_file_document(&with_results, lang, &assets, address)
         .replacen("</head>", &head, 1)
