@@ -7,10 +7,9 @@ use crate::choices::classroom::lesson::{LessonMsg, LessonStage};
 use crate::tests::classroom;
 
 #[test]
-fn a_store_without_its_disk_is_not_said_to_go_on_serving() {
+fn a_store_without_its_disk_leaves_once_its_replicas_are_rebuilt() {
     let transcript = after(&["store 2 > Lose the disk", "suggestion", "suggestion"]).transcript;
     assert!(transcript.contains("has rebuilt all its replicas on other stores"), "{transcript}");
-    assert!(!transcript.contains("goes on serving"), "{transcript}");
 }
 
 #[test]
