@@ -59,7 +59,7 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
 
     let handout = format!("Trainer: {}\n", scenario::file_to_link(&text)?);
     let (status, table) = verify("", &format!("{handout}Cy: {link}"));
-    assert!(status == Some(0) && table.contains("exercise only, no answer"), "{table}");
+    assert!(status == Some(0) && table.contains("handed out"), "{table}");
     assert_eq!(verify("", &handout).0, Some(1), "no answer is solved");
 
     let (_, text) = verify("", &(handout.replace("Trainer", "Bo") + &handout));
