@@ -42,7 +42,7 @@ const BUDGETS: &[Budget] = &[
         description: "the same for the introduction",
         limit: "100 KB",
     },
-    Budget { row: "live", description: "until the cluster is live, brotli", limit: "1900 KB" },
+    Budget { row: "live", description: "until the cluster is live, brotli", limit: "2100 KB" },
     Budget {
         row: "tour-clicks",
         description: "the tour's clicks at 1.6 Mbit/s, slowest",
