@@ -38,7 +38,8 @@ const describe = async (subject, form) => {
   const [lang = "en", step, theme, side] = ["lang", "step", "theme", "side"].map(choice);
   const actions = form.querySelector("[name=actions]:not(:checked)") ? data.getAll("actions").join() : undefined;
   const folder = lang === "zh" ? "zh/" : "";
-  const { embed: id, page: storyPage, run, [lang]: title = "" } = subject;
+  const { embed: id, page: storyPage, run } = subject;
+  const title = subject[lang] ?? "";
   if (run === undefined) {
     return {
       title,
@@ -107,7 +108,9 @@ const copy = async (code) => {
  * @param {HTMLOutputElement} status
  */
 const saveFile = async (subject, status) => {
-  const { run = "", fileName = "regionscope.html", [document.documentElement.lang.slice(0, 2)]: title = "" } = subject;
+  const { run = "", fileName = "regionscope.html" } = subject;
+  const lang = document.documentElement.lang.slice(0, 2);
+  const title = subject[lang] ?? "";
   status.value = "";
   try {
     const html = await packHtmlFile(run, title, "lesson" in subject ? "course" : "embed");
@@ -131,7 +134,8 @@ const warnOfLocalAddress = (dialog, subject) => {
 
   const [status] = note.getElementsByTagName("output");
   note.querySelector("button")?.addEventListener("click", () => saveFile(subject, status));
-  note.querySelector(`[data-offer=${subject.run === undefined ? "file" : "command"}]`)?.remove();
+  const unusedOffer = subject.run === undefined ? "file" : "command";
+  note.querySelector(`[data-offer=${unusedOffer}]`)?.remove();
 };
 
 /** @type {(form: HTMLFormElement, name: string, value: string) => void} */

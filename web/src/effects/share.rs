@@ -38,7 +38,8 @@ pub(crate) fn set_address(address: &str) {
     }
 }
 
-/// Replaces the link in the URL's fragment. An embed's picture behind it stays.
+/// Replaces the link in the URL's fragment. Keeps the parameters after `&`, which hold an embed's
+/// picture.
 pub(crate) fn set_fragment_link(link: &str) {
     let fragment = address().fragment;
     let rest = fragment.find('&').map_or("", |start| &fragment[start..]);

@@ -1,7 +1,7 @@
-//! What a tab remembers across a reload, apart from its run: the shown moment and view, whether the
-//! clock stands, an open debrief or inspector, the student's place and predictions in a lesson, the
-//! console's recent entries, the rest of a clicked action, the acts of the tour that were seen, and
-//! the help that was taken in each exercise.
+//! The state that a tab keeps across a reload, apart from its run: the shown moment and view,
+//! whether the clock stands, an open debrief or inspector, the student's place and predictions in a
+//! lesson, the console's recent entries, the rest of a clicked action, the acts of the tour that
+//! were seen, and the help that was taken in each exercise.
 //!
 //! `sessionStorage` has it as one line for each fact. A line that cannot be read is skipped.
 //!

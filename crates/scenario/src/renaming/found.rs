@@ -78,7 +78,7 @@ pub(super) fn is_ip_address(word: &str) -> bool {
     word.split('.').count() == 4 && word.split('.').all(|part| part.parse::<u8>().is_ok())
 }
 
-/// The last two parts of a host's name, without its first part.
+/// `example.net` for `kv1.fra.example.net`, and `corp` for `kv1.corp`.
 fn domain_of(host: &str) -> Option<&str> {
     if is_ip_address(host) {
         return None;

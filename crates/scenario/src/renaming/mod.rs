@@ -103,7 +103,7 @@ fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
     let words = WordReplacer::new(&replacements, &found, &scenario.setup);
 
     let has_titles: Vec<bool> = scenario.steps.iter().map(|step| step.has_title()).collect();
-    // An ID that was made from the title may end in the middle of a name.
+    // An ID made from the title may hold part of a name, so a name in the title also replaces it.
     let Scenario { id, title, .. } = scenario;
     if [&*id, &title.en, &title.zh].into_iter().any(|text| words.replace(text) != *text) {
         NEUTRAL_ID.clone_into(id);
@@ -121,7 +121,8 @@ fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
     print_commands_again(scenario, &has_titles);
 }
 
-/// The label whose values DR Auto-Sync calls `primary` and `dr`. Its command may follow theirs.
+/// The label whose values DR Auto-Sync calls `primary` and `dr`. It is looked up first, because
+/// `label-key` may be set after those.
 fn data_center_label(scenario: &Scenario, issued: &[&mut Request]) -> String {
     let of_steps = scenario.steps.iter().flat_map(|step| &step.lines).map(|line| &line.request);
     let mut label = "zone";

@@ -69,20 +69,21 @@ impl Replacements {
 
     /// Gives each host the default name of its first store, or else of its only member of PD.
     fn name_hosts_after_nodes(&mut self, found: &FoundNames, setup: &Setup) {
-        let mut wishes = Vec::new();
+        let mut preferred_names = Vec::new();
         for StoreMeta { id, engine, address, .. } in setup.stores.iter().map(|store| &store.meta) {
             let default_address = StoreMeta::default_address(*id, *engine);
-            wishes.push((host_and_port(address).0, host_and_port(&default_address).0.to_owned()));
+            preferred_names
+                .push((host_and_port(address).0, host_and_port(&default_address).0.to_owned()));
         }
         for (member, place) in &setup.pd_places {
             let Some(host) = place.host() else { continue };
             // Commands name a member as `pd-N:2379`, which could be another one on a shared host.
             if setup.pd_places.values().filter(|other| other.host() == Some(host)).count() == 1 {
-                wishes.push((host, member.name()));
+                preferred_names.push((host, member.name()));
             }
         }
 
-        for (host, new_name) in wishes {
+        for (host, new_name) in preferred_names {
             // A host that has this name already keeps it.
             if !found.spellings.contains_key(&(NameKind::Host, new_name.clone())) {
                 self.insert(found, NameKind::Host, host, new_name);
@@ -167,9 +168,9 @@ pub(super) fn without_domain(host: &str) -> &str {
     }
 }
 
-/// `name` with the letters in uppercase that the bits of `index` select. PD ignores case when it
-/// compares locations, and not when it matches a rule's labels. So names that differ only in case
-/// have to get replacements that do.
+/// Varies the case of `name`: `zone-2`, `Zone-2`, `zOne-2`. PD ignores case when it compares
+/// locations, and not when it matches a rule's labels. So names that differ only in case have to
+/// get replacements that do.
 fn nth_spelling(name: &str, index: usize) -> String {
     let mut bits = index;
     let mut spelling = String::new();

@@ -79,7 +79,8 @@ impl NameWalk<'_> {
         }
     }
 
-    /// Such a command is only a line. Its keywords are the words without which it is another one.
+    /// An invalid command is kept as text. Each word is replaced, unless the line then parses
+    /// differently.
     fn invalid_command(&mut self, command: &mut InvalidCommand) {
         let mut words: Vec<String> = command.line.split(' ').map(str::to_owned).collect();
         for index in 0..words.len() {
@@ -295,8 +296,8 @@ impl NameWalk<'_> {
         }
     }
 
-    /// Visits the address by which a command selects a node. There, `pd-3` is the third member
-    /// wherever that runs, and does not keep its host from getting this name.
+    /// Visits the address by which a command selects a node. `pd-3` names a member here, not a
+    /// host, so it is skipped.
     fn existing_node(&mut self, address: &mut String) {
         if PdMemberId::from_name(host_and_port(address).0).is_none() {
             self.address(address);
