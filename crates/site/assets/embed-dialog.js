@@ -113,7 +113,7 @@ const saveFile = async (subject, status) => {
   const title = subject[lang] ?? "";
   status.value = "";
   try {
-    const html = await packHtmlFile(run, title, "lesson" in subject ? "course" : "embed");
+    const html = await packHtmlFile(run, title, "lesson" in subject);
     const href = URL.createObjectURL(new Blob([html], { type: "text/html" }));
     Object.assign(document.createElement("a"), { href, download: fileName }).click();
     setTimeout(() => URL.revokeObjectURL(href), REVOKE_AFTER_MS);

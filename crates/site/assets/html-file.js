@@ -40,10 +40,12 @@ const packReferences = async (text, files) => {
 /**
  * @param {string} run The story or the lesson as a link, from `v2.` on.
  * @param {string} title
- * @param {"embed" | "course"} mode The app's layout. A story has that of an embed, without the site's header.
+ * @param {boolean} isLesson
  * @returns {Promise<string>} The HTML file.
  */
-export const packHtmlFile = async (run, title, mode) => {
+export const packHtmlFile = async (run, title, isLesson) => {
+  // A story has the layout of an embed, without the site's header.
+  const mode = isLesson ? "course" : "embed";
   const lab = await (await download(new URL("lab/index.html", root))).text();
   if (!lab.includes('data-mode="lab"')) throw new Error("lab/index.html: wrong content");
   // The slots hold the poster and the dialogs, which need the site. Only the script for frames stays.

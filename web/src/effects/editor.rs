@@ -12,7 +12,7 @@ use page_model::messages::HtmlContent;
 extern "C" {
     /// Returns a promise of the HTML file. Defined by `html-file.js`.
     #[wasm_bindgen(js_name = packHtmlFile)]
-    fn start_packing(run: &str, title: &str, mode: &str) -> js_sys::Object;
+    fn start_packing(run: &str, title: &str, is_lesson: bool) -> js_sys::Object;
 }
 
 /// Makes a single HTML file, and calls back with it, or with `None` if that failed.
@@ -22,11 +22,8 @@ pub(crate) fn pack_html_file(
     content: HtmlContent,
     callback: impl FnOnce(Option<String>) + 'static,
 ) {
-    let mode = match content {
-        HtmlContent::Story => "embed",
-        HtmlContent::Lesson => "course",
-    };
-    when_settled(&start_packing(run, title, mode), move |html| callback(html.as_string()));
+    let is_lesson = content == HtmlContent::Lesson;
+    when_settled(&start_packing(run, title, is_lesson), move |html| callback(html.as_string()));
 }
 
 /// Selects a line of the editor's text, counted from 1, and scrolls to it.
