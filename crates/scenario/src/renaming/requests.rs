@@ -244,13 +244,28 @@ impl NameWalk<'_> {
 
     fn rules(&mut self, rules: &mut [Rule]) {
         for rule in rules {
-            self.visitor.name(NameKind::RuleGroup, &mut rule.group.id);
-            self.visitor.name(NameKind::Rule, &mut rule.id);
-            for constraint in &mut rule.constraints {
+            let Rule {
+                group,
+                id,
+                constraints,
+                location_labels,
+                isolation_level,
+                index: _,
+                overrides: _,
+                start: _,
+                end: _,
+                role: _,
+                count: _,
+                table: _,
+                set_by: _,
+            } = rule;
+            self.visitor.name(NameKind::RuleGroup, &mut group.id);
+            self.visitor.name(NameKind::Rule, id);
+            for constraint in constraints {
                 self.label(&mut constraint.key, &mut constraint.values);
             }
-            self.names(&NameKind::LabelKey, &mut rule.location_labels);
-            self.visitor.name(NameKind::LabelKey, &mut rule.isolation_level);
+            self.names(&NameKind::LabelKey, location_labels);
+            self.visitor.name(NameKind::LabelKey, isolation_level);
         }
     }
 
@@ -279,9 +294,9 @@ impl NameWalk<'_> {
     }
 
     fn new_nodes(&mut self, nodes: &mut [NewNode]) {
-        for node in nodes {
-            self.address(&mut node.address);
-            self.labels(&mut node.labels);
+        for NewNode { address, labels, engine: _ } in nodes {
+            self.address(address);
+            self.labels(labels);
         }
     }
 

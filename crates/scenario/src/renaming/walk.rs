@@ -5,12 +5,14 @@
 use commands::look::SceneSubject;
 use sim::Setup;
 use sim::location::Labels;
-use sim::setup::PdPlace;
+use sim::setup::{PdPlace, StoreSetup, TableSetup};
+use sim::store::StoreMeta;
 
 use super::kind::NameKind;
 use crate::bilingual::Text;
 use crate::file::{
-    Ban, Claim, ConditionCheck, Criterion, Exercise, ReplicaKind, Scenario, SceneSpec, Step,
+    Ban, Claim, ConditionCheck, Criterion, Exercise, ExerciseRules, ReplicaKind, Scenario,
+    SceneSpec, Step,
 };
 
 pub(super) trait NameVisitor {
@@ -72,18 +74,35 @@ impl NameWalk<'_> {
     }
 
     fn setup(&mut self, setup: &mut Setup) {
-        for store in &mut setup.stores {
-            self.address(&mut store.meta.address);
-            self.labels(&mut store.meta.labels);
+        let Setup {
+            stores,
+            pd_places,
+            location_labels,
+            tables,
+            regions: _,
+            max_replicas: _,
+            cores: _,
+            raft_log_gc_count_limit: _,
+            capacities_mib: _,
+            pd_members: _,
+            names_hosts: _,
+            is_sample: _,
+        } = setup;
+        for StoreSetup { meta, state: _, running: _, heartbeat_phase_ms: _ } in stores {
+            let StoreMeta { address, labels, id: _, engine: _ } = meta;
+            self.address(address);
+            self.labels(labels);
         }
-        for PdPlace { address, labels, name: _ } in setup.pd_places.values_mut() {
+        for PdPlace { address, labels, name: _ } in pd_places.values_mut() {
             if let Some(address) = address {
                 self.address(address);
             }
             self.labels(labels);
         }
-        self.names(&NameKind::LabelKey, &mut setup.location_labels);
-        self.names(&NameKind::Table, setup.tables.iter_mut().map(|table| &mut table.name));
+        self.names(&NameKind::LabelKey, location_labels);
+        for TableSetup { name, id: _, tiflash_replicas: _, available: _ } in tables {
+            self.visitor.name(NameKind::Table, name);
+        }
     }
 
     fn step(&mut self, step: &mut Step) {
@@ -132,12 +151,28 @@ impl NameWalk<'_> {
     }
 
     fn scene(&mut self, scene: &mut SceneSpec) {
-        match &mut scene.subject {
+        let SceneSpec {
+            subject,
+            sentence,
+            outcome,
+            line: _,
+            release: _,
+            is_only: _,
+            stores: _,
+            open_region: _,
+            shows_sequence: _,
+            opens_ranges: _,
+            added_layers: _,
+            hidden_layers: _,
+            omitted: _,
+            measure: _,
+        } = scene;
+        match subject {
             SceneSubject::Tables(tables) => self.names(&NameKind::Table, tables),
             SceneSubject::States | SceneSubject::Routes | SceneSubject::Lookups => {}
         }
-        self.texts([&mut scene.sentence]);
-        self.texts(scene.outcome.as_mut().map(|(_, text)| text));
+        self.texts([sentence]);
+        self.texts(outcome.as_mut().map(|(_, text)| text));
     }
 
     fn exercise(&mut self, exercise: &mut Exercise) {
@@ -162,17 +197,35 @@ impl NameWalk<'_> {
             self.criteria(&mut hint.criteria);
             self.texts([&mut hint.text]);
         }
+        self.exercise_rules(rules);
+    }
 
-        self.names(&NameKind::Table, &mut rules.allowed_dropped);
-        self.names(&NameKind::Table, &mut rules.allowed_unwritable);
-        for (ban, reason) in &mut rules.bans {
+    fn exercise_rules(&mut self, rules: &mut ExerciseRules) {
+        let ExerciseRules {
+            allowed_dropped,
+            allowed_unwritable,
+            bans,
+            kept_replicas,
+            max_lost_writes: _,
+            allowed_stopped: _,
+            within_ms: _,
+            hold_ms: _,
+            max_downtime_ms: _,
+            max_outage_ms: _,
+            asks_cause: _,
+            keeps_given_up_stopped: _,
+            max_failed_writes: _,
+        } = rules;
+        self.names(&NameKind::Table, allowed_dropped);
+        self.names(&NameKind::Table, allowed_unwritable);
+        for (ban, reason) in bans {
             match ban {
                 Ban::Command(words) => self.visitor.text(words),
                 Ban::State(check) => self.condition(&mut check.condition),
             }
             self.texts([reason]);
         }
-        for kept in &mut rules.kept_replicas {
+        for kept in kept_replicas {
             match &mut kept.kind {
                 ReplicaKind::Tiflash(table) => self.visitor.name(NameKind::Table, table),
                 ReplicaKind::Voters => {}
