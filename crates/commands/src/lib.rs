@@ -67,7 +67,7 @@ pub use line::catalog::{all_syntaxes, syntaxes};
 pub use line::describe::{describe_command, reply};
 pub use line::named::print_for_cluster;
 pub use line::parse::{parse, parse_for_releases, parse_line};
-pub use line::pasted::{is_commented_command, split_pasted, without_prompt};
+pub use line::pasted::{is_commented_command, split_pasted, without_comment, without_prompt};
 pub use naming::{Naming, StoreHosts};
 pub use nodes::{NodeNames, Process};
 pub use read::error::{Expected, ParseError, Problem};

@@ -179,7 +179,11 @@ pub fn without_prompt(line: &str) -> &str {
 
 /// A line without the prompt before it and the comment after it.
 fn without_prompt_and_comment(line: &str) -> &str {
-    let line = without_prompt(line.trim_start());
+    without_comment(without_prompt(line.trim_start()))
+}
+
+/// A line without the shell's comment at its end. Empty if the whole line is a comment.
+pub fn without_comment(line: &str) -> &str {
     let line = shell::split_at(line, '#').map_or(line, |(line, _)| line).trim();
     if line.starts_with("-- ") { "" } else { line }
 }

@@ -4,6 +4,7 @@ use sim::sorted::{SortedMap, SortedSet};
 
 use super::kind::NameKind;
 use super::walk::NameVisitor;
+use super::written::{self, is_in_host};
 
 #[derive(Default)]
 pub(super) struct FoundNames {
@@ -14,7 +15,11 @@ pub(super) struct FoundNames {
     pub(super) whole_tables: SortedSet<String>,
     /// The domains of the hosts, such as `example.net`.
     pub(super) domains: SortedSet<String>,
+    /// The hosts outside the cluster, in lowercase. Their parts are often ordinary words, as in
+    /// `alerts.example.com`, so only their whole names are replaced.
+    pub(super) outside_hosts: SortedSet<String>,
     texts: Vec<String>,
+    written_commands: Vec<String>,
 }
 
 impl NameVisitor for FoundNames {
@@ -38,6 +43,10 @@ impl NameVisitor for FoundNames {
     fn text(&mut self, text: &mut String) {
         self.texts.push(text.clone());
     }
+
+    fn written_command(&mut self, command: &str) {
+        self.written_commands.push(command.to_owned());
+    }
 }
 
 impl FoundNames {
@@ -52,7 +61,6 @@ impl FoundNames {
     /// Adds the names that only texts have, as far as their form gives them away: IP addresses,
     /// other hosts in the cluster's domain, such as those of TiDB, and the name in a TiUP command.
     pub(super) fn add_names_in_texts(&mut self) {
-        let is_in_host = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
         for text in std::mem::take(&mut self.texts) {
             for word in text.split(|c| !is_in_host(c)).map(|word| word.trim_matches('.')) {
                 if is_ip_address(word) || self.is_in_domain(&word.to_ascii_lowercase()) {
@@ -67,6 +75,27 @@ impl FoundNames {
         }
     }
 
+    /// Adds the hosts that only written commands have. It follows `add_names_in_texts`, which
+    /// finds those that belong to the cluster.
+    pub(super) fn add_outside_hosts(&mut self) {
+        for command in std::mem::take(&mut self.written_commands) {
+            for host in written::hosts(&command) {
+                let lowercase = host.to_ascii_lowercase();
+                if !self.hosts().any(|known| [known, without_domain(known)].contains(&&*lowercase))
+                {
+                    self.add(NameKind::Host, host);
+                    self.outside_hosts.insert(lowercase);
+                }
+            }
+        }
+    }
+
+    /// The hosts that have been found so far, in lowercase.
+    fn hosts(&self) -> impl Iterator<Item = &str> {
+        let hosts = self.spellings.keys().filter(|(kind, _)| *kind == NameKind::Host);
+        hosts.map(|(_, host)| host.as_str())
+    }
+
     fn is_in_domain(&self, word: &str) -> bool {
         let mut endings = word.match_indices('.').map(|(dot, _)| &word[dot + 1..]);
         let is_domain = word.contains('.') && self.domains.contains(word);
@@ -74,7 +103,14 @@ impl FoundNames {
     }
 }
 
-pub(super) fn is_ip_address(word: &str) -> bool {
+pub(super) fn without_domain(host: &str) -> &str {
+    match host.split_once('.') {
+        Some((first_part, _)) if !is_ip_address(host) => first_part,
+        Some(_) | None => host,
+    }
+}
+
+fn is_ip_address(word: &str) -> bool {
     word.split('.').count() == 4 && word.split('.').all(|part| part.parse::<u8>().is_ok())
 }
 

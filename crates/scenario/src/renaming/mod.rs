@@ -5,7 +5,8 @@
 //! names stay different. Only the author's texts are searched for words.
 //!
 //! Start at [`rename`]. `walk` and `requests` visit every name, `found` collects them,
-//! `replacements` chooses the new ones, and `words` replaces them in texts.
+//! `replacements` chooses the new ones, and `words` replaces them in texts. `written` reads the
+//! commands that no parser has read.
 
 mod found;
 mod kind;
@@ -13,6 +14,7 @@ mod replacements;
 mod requests;
 mod walk;
 mod words;
+mod written;
 
 use commands::Request;
 use sim::replication::ReplicationOption;
@@ -86,6 +88,7 @@ impl RenamedRun {
 
 /// Replaces the names in a scenario, and in the `requests` that were issued in its run.
 fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
+    drop_comments_of_manual_commands(scenario);
     let data_center_label = data_center_label(scenario, requests);
     let mut visit_all = |scenario: &mut Scenario, visitor: &mut dyn NameVisitor| {
         let mut walk = NameWalk { visitor, data_center_label: &data_center_label };
@@ -99,6 +102,7 @@ fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
     let mut found = FoundNames::default();
     visit_all(scenario, &mut found);
     found.add_names_in_texts();
+    found.add_outside_hosts();
     let replacements = Replacements::new(&found, &scenario.setup);
     let words = WordReplacer::new(&replacements, &found, &scenario.setup);
 
@@ -121,6 +125,16 @@ fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
     print_commands_again(scenario, &has_titles);
 }
 
+/// A link leaves out only whole lines of comments, and a `manual` command may end with one.
+fn drop_comments_of_manual_commands(scenario: &mut Scenario) {
+    for step in &mut scenario.steps {
+        for (_, command) in &mut step.manual_commands {
+            *command = written::without_comment(command).to_owned();
+        }
+        step.manual_commands.retain(|(_, command)| !command.is_empty());
+    }
+}
+
 /// The label whose values DR Auto-Sync calls `primary` and `dr`. It is looked up first, because
 /// `label-key` may be set after those.
 fn data_center_label(scenario: &Scenario, issued: &[&mut Request]) -> String {
@@ -137,13 +151,17 @@ fn data_center_label(scenario: &Scenario, issued: &[&mut Request]) -> String {
 }
 
 /// Prints each line from its request, and the title of each step that has none of its own. A line
-/// as it was written may name hosts and users that its request has dropped.
+/// as it was written may name hosts and users that its request has dropped. A `manual` command
+/// has no request, so its users are dropped here.
 fn print_commands_again(scenario: &mut Scenario, has_titles: &[bool]) {
     let names = scenario.node_names();
     let cluster_name = scenario.cluster_name.as_deref();
     for (step, has_title) in scenario.steps.iter_mut().zip(has_titles) {
         for line in &mut step.lines {
             line.written = names.print(&line.request);
+        }
+        for (_, command) in &mut step.manual_commands {
+            *command = written::without_users(command);
         }
         if !has_title && let Some(line) = step.lines.first() {
             step.title.en = commands::with_cluster_name(&line.request.to_string(), cluster_name);
@@ -165,6 +183,8 @@ impl NameVisitor for Renamer {
     fn text(&mut self, text: &mut String) {
         *text = self.words.replace(text);
     }
+
+    fn written_command(&mut self, _: &str) {}
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use sim::setup::PdPlace;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::store::StoreMeta;
 
-use super::found::{FoundNames, is_ip_address};
+use super::found::{FoundNames, without_domain};
 use super::kind::NameKind;
 
 /// PD sorts rules by the IDs of their groups and by their own, and the order decides which rule
@@ -159,13 +159,6 @@ pub(super) fn host_names(setup: &Setup) -> HostNames {
     let of_stores = setup.stores.iter().map(|store| host_and_port(&store.meta.address).0);
     let of_members = setup.pd_places.values().filter_map(PdPlace::host);
     HostNames::new(&of_stores.chain(of_members).collect::<Vec<_>>())
-}
-
-pub(super) fn without_domain(host: &str) -> &str {
-    match host.split_once('.') {
-        Some((first_part, _)) if !is_ip_address(host) => first_part,
-        Some(_) | None => host,
-    }
 }
 
 /// Varies the case of `name`: `zone-2`, `Zone-2`, `zOne-2`. PD ignores case when it compares

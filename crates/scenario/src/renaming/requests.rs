@@ -82,6 +82,7 @@ impl NameWalk<'_> {
     /// An invalid command is kept as text. Each word is replaced, unless the line then parses
     /// differently.
     fn invalid_command(&mut self, command: &mut InvalidCommand) {
+        self.visitor.written_command(&command.line);
         let mut words: Vec<String> = command.line.split(' ').map(str::to_owned).collect();
         for index in 0..words.len() {
             let old_word = words[index].clone();

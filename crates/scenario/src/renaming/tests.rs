@@ -81,6 +81,27 @@ fn a_line_and_its_default_title_keep_nothing_of_what_was_written() {
 }
 
 #[test]
+fn a_manual_command_loses_its_hosts_its_users_and_its_comment() {
+    for (command, expected) in [
+        ("ssh alice@bastion.corp.io  # ticket 4711", "ssh node-1"),
+        ("ssh pay-kv-a1 'echo #1'", "ssh tikv-1 'echo #1'"),
+        (
+            "curl -d @a.json https://al:pw@alerts.corp.io/alerts",
+            "curl -d @a.json https://node-1/alerts",
+        ),
+        (
+            "br backup --pd=meta:2379 -s s3://vault/full",
+            "br backup --pd=node-1:2379 -s s3://node-2/full",
+        ),
+        ("mysql -h sql.corp.io -e 'SELECT @@version'", "mysql -h node-1 -e 'SELECT @@version'"),
+        ("ADMIN CHECK TABLE pay.store; -- for Bob", "ADMIN CHECK TABLE db1.table2;"),
+    ] {
+        let scenario = renamed(&format!("step\n manual # ask Bob\n manual {command}\n wait 1s"));
+        assert_eq!(scenario.steps[0].manual_commands, [(0, expected.to_owned())]);
+    }
+}
+
+#[test]
 fn an_id_is_replaced_if_it_or_the_title_has_a_name() {
     assert_eq!(renamed("title en An outage").id, "outage");
     assert_eq!(renamed("title en The outage of pay-prod").id, "story");

@@ -20,6 +20,8 @@ pub(super) trait NameVisitor {
     fn name(&mut self, kind: NameKind, name: &mut String);
     /// Visits a text that may have names among its words.
     fn text(&mut self, text: &mut String);
+    /// Reads a command that is kept as it was written. Its words are then visited as text.
+    fn written_command(&mut self, command: &str);
 }
 
 pub(super) struct NameWalk<'a> {
@@ -135,6 +137,7 @@ impl NameWalk<'_> {
             }
         }
         for (_, command) in manual_commands {
+            self.visitor.written_command(command);
             self.visitor.text(command);
         }
 

@@ -9,9 +9,9 @@ use sim::location::{Labels, host_and_port};
 use sim::sorted::{SortedSet, StableSort};
 use sim::{Places, Setup};
 
-use super::found::FoundNames;
+use super::found::{FoundNames, without_domain};
 use super::kind::NameKind;
-use super::replacements::{Replacements, host_names, without_domain};
+use super::replacements::{Replacements, host_names};
 
 /// The words that sentences and commands about any cluster need.
 const ORDINARY_WORDS: &str = "a i all an and any are as at be but by for from has if in is it its \
@@ -60,10 +60,13 @@ impl WordReplacer {
         for table in &found.whole_tables {
             replacer.add(table, &replacements.new_name(NameKind::Table, table), "table");
         }
-        for ((kind, _), replacement) in &replacements.names {
+        for ((kind, normalized), replacement) in &replacements.names {
             let old = &replacement.old_spellings[0];
             replacer.add(old, &replacement.new_name, noun_for(kind));
-            if *kind == NameKind::Host && !found.domains.contains(&old.to_ascii_lowercase()) {
+            if *kind == NameKind::Host
+                && !found.domains.contains(normalized)
+                && !found.outside_hosts.contains(normalized)
+            {
                 replacer.add(without_domain(old), &replacement.new_name, "host");
             }
         }
