@@ -2,7 +2,7 @@
 
 use commands::{
     ClusterMeasure, Condition, ConfigQuery, HostQuery, LineFilter, LogSource, Query, Request,
-    TikvCtlTarget, Wait,
+    Select, TikvCtlTarget, Wait,
 };
 use sim::command::{InvalidCommand, MachineCommand, ReplicationOption, TableCommand};
 use sim::file::{FileCommand, FileContent};
@@ -19,6 +19,9 @@ use super::walk::NameWalk;
 
 /// The signs between the items of a placement policy's option, as in `{"+zone=a,-disk=hdd": 2}`.
 const POLICY_SEPARATORS: [char; 9] = ['[', ']', '{', '}', ',', ':', '"', '\'', '+'];
+
+/// The signs between the names in an SQL condition: the comma of `IN`, and the wildcard of `LIKE`.
+const SQL_SEPARATORS: [char; 2] = [',', '%'];
 
 impl NameWalk<'_> {
     pub(super) fn request(&mut self, request: &mut Request) {
@@ -355,11 +358,7 @@ impl NameWalk<'_> {
                 self.filters(filters);
             }
             Query::PlacementRules(group) => self.names(&NameKind::RuleGroup, group),
-            Query::Select(select) => {
-                for (_, _, value) in &mut select.conditions {
-                    self.visitor.text(value);
-                }
-            }
+            Query::Select(select) => self.select(select),
             Query::TableRegions { table, .. }
             | Query::CountRows { table, .. }
             | Query::Precheck(table) => self.visitor.name(NameKind::Table, table),
@@ -404,6 +403,30 @@ impl NameWalk<'_> {
             | Query::Metrics(_)
             | Query::Help
             | Query::HelpOn(_) => {}
+        }
+    }
+
+    fn select(&mut self, select: &mut Select) {
+        for (column, _, value) in &mut select.conditions {
+            let (column_name, _is_numeric) = select.table.columns()[*column];
+            let kind = match column_name {
+                "TABLE_SCHEMA" | "DB_NAME" => NameKind::Database,
+                "TABLE_NAME" => NameKind::Table,
+                _ => {
+                    self.visitor.written_command(value);
+                    self.visitor.text(value);
+                    continue;
+                }
+            };
+
+            let mut new_value = String::new();
+            for part in value.split_inclusive(SQL_SEPARATORS) {
+                let mut name = part.trim_end_matches(SQL_SEPARATORS).to_owned();
+                let separator = &part[name.len()..];
+                self.visitor.name(kind.clone(), &mut name);
+                new_value += &(name + separator);
+            }
+            *value = new_value;
         }
     }
 

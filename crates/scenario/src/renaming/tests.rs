@@ -64,6 +64,8 @@ fn a_text_loses_its_names_and_keeps_its_ordinary_words() {
         ("PAY-KV-A1:20161 is in cage a/1.", "tikv-1:20161 is in label1 zone-1/label1-1."),
         ("10.0.7.1 is not 10.0.7.10 or 10.9.9.9.", "pd-3 is not tikv-4 or node-1."),
         ("Boss asks pay-sql.ams.example.net.", "pd-1 asks node-1."),
+        ("pay-kv-old7 replaces pay-kv-a1-data.", "node-1 replaces tikv-1-data."),
+        ("At 10:07:30, fd00:7::1: raft::Ready", "At 10:07:30, node-1: raft::Ready"),
         ("zone-1 of pay-prod", "zone-3 of cluster-1"),
         ("a可用区的pay-kv-c1和card_auth表有1个store", "zone-1可用区的tikv-5和table1表有1个store"),
     ] {
@@ -99,6 +101,31 @@ fn a_manual_command_loses_its_hosts_its_users_and_its_comment() {
         let scenario = renamed(&format!("step\n manual # ask Bob\n manual {command}\n wait 1s"));
         assert_eq!(scenario.steps[0].manual_commands, [(0, expected.to_owned())]);
     }
+}
+
+#[test]
+fn a_name_that_only_a_query_or_an_invalid_command_has_is_replaced() {
+    let select = "SELECT * FROM information_schema.tiflash_replica WHERE";
+    for (line, ending) in [
+        (format!("{select} TABLE_SCHEMA = 'billing';"), "= 'db1';"),
+        (format!("{select} TABLE_NAME IN ('store', 'taxes');"), "IN ('table2', 'table3');"),
+        (format!("{select} TABLE_NAME LIKE 'tax%';"), "LIKE 'table3%';"),
+        ("ssh 10.0.7.10 cat tikv.log | grep pay-kv-old7".to_owned(), "grep node-1"),
+        ("pd-ctl member delete name retired".to_owned(), "delete name node-1"),
+    ] {
+        let scenario = renamed(&format!("step\n {line}"));
+        let written = &scenario.steps[0].lines[0].written;
+        assert!(written.ends_with(ending), "{written}");
+    }
+}
+
+#[test]
+fn a_text_loses_the_owner_of_the_domain_and_an_address_without_its_brackets() {
+    let text = "scenario s\nnames hosts\nstore 1 tikv address kv1.acme.com.cn:20160\n\
+        store 2 tikv address [fd00::2]:20160\nstore 3 tikv address kv3.acme.com.cn:20160\n\
+        step\ntext en Acme loses fd00::2.\n wait 1s";
+    let scenario = Scenario::parse("test", text).expect("it is valid").renamed();
+    assert_eq!(scenario.steps[0].text.en, "example loses tikv-2.");
 }
 
 #[test]

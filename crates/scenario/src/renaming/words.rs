@@ -35,6 +35,10 @@ const CHINESE_NOUNS: [(&str, &[&str]); 10] = [
     ("cluster", &["集群"]),
 ];
 
+/// The parts of a domain that say nothing of its owner, apart from those of one or two letters.
+const COMMON_DOMAIN_PARTS: &str =
+    "com net org edu gov dev cloud example local localdomain internal lan svc cluster compute";
+
 const QUOTES: [char; 9] = ['`', '"', '\'', '“', '”', '‘', '’', '「', '」'];
 
 pub(super) struct WordReplacer {
@@ -60,6 +64,7 @@ impl WordReplacer {
         for table in &found.whole_tables {
             replacer.add(table, &replacements.new_name(NameKind::Table, table), "table");
         }
+        let mut owners = Vec::new();
         for ((kind, normalized), replacement) in &replacements.names {
             let old = &replacement.old_spellings[0];
             replacer.add(old, &replacement.new_name, noun_for(kind));
@@ -67,8 +72,14 @@ impl WordReplacer {
                 && !found.domains.contains(normalized)
                 && !found.outside_hosts.contains(normalized)
             {
-                replacer.add(without_domain(old), &replacement.new_name, "host");
+                let bare_name = without_domain(old).trim_matches(['[', ']']);
+                replacer.add(bare_name, &replacement.new_name, "host");
+                owners.extend(owner_of(normalized));
             }
+        }
+        owners.dedup();
+        for owner in owners {
+            replacer.add(owner, "example", "domain");
         }
         replacer.names.stable_sort_by_key(|name| Reverse(name.old.len()));
         replacer
@@ -181,6 +192,13 @@ impl NameInText {
         let mut nouns = entries.flat_map(|(_, chinese)| chinese.iter());
         nouns.any(|noun| before.ends_with(noun) || after.trim_start().starts_with(noun))
     }
+}
+
+/// The part of a host's domain that names its owner: `acme` for `kv1.fra.acme.com.cn`.
+fn owner_of(host: &str) -> Option<&str> {
+    let domain = host.strip_prefix(without_domain(host))?;
+    let is_common = |part: &str| COMMON_DOMAIN_PARTS.split(' ').any(|common| common == part);
+    domain.rsplit('.').find(|part| part.len() > 2 && !is_common(part))
 }
 
 fn noun_for(kind: &NameKind) -> &str {
