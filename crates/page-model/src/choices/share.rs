@@ -9,6 +9,7 @@ use std::rc::Rc;
 use figure::drawing::Drawing;
 use scenario::{LinkError, OpenedRun, RenamedRun, SavedRun, SavedScreen, Scenario, Text};
 use view::Lang;
+use view::export::share::LINK_LIMIT;
 use view::sequence::Sequence;
 
 use super::file::FileText;
@@ -235,6 +236,11 @@ impl ShareDialog {
         }
     }
 
+    /// Whether mail and chat programs may cut off the chosen link.
+    pub fn is_link_too_long(&self) -> bool {
+        self.chosen_link().chars().count() > LINK_LIMIT
+    }
+
     /// Prepares the run's link and its short address, and asks the page to show the dialog.
     fn open(&mut self, context: &mut ShareContext<'_>) -> ShareRequest {
         self.make_link(context);
@@ -356,6 +362,14 @@ impl State<'_> {
         self.choices.mode == LayoutMode::Playground
             && self.is_on_tour()
             && !self.runs.is_told_story()
+    }
+
+    /// Whether the share dialog advises the run file in place of a link that hides the user's
+    /// names. The file has them.
+    pub fn advises_file_with_names(self) -> bool {
+        let share = &self.choices.share;
+        (share.link_error.is_some() || share.is_link_too_long())
+            && self.runs.current.is_shared_renamed()
     }
 
     /// Whether the front page shows a run from a link, and its clock has not been started.

@@ -269,6 +269,22 @@ fn the_run_file_and_the_address_bar_keep_the_names() {
 }
 
 #[test]
+fn the_advice_to_save_a_file_in_place_of_a_long_link_warns_of_its_names() {
+    let mut cluster = SeededCluster::new(0);
+    let mut prng = Prng::new(0);
+    for _ in 0..20 {
+        let noise: String = (0..150).map(|_| char::from(b'a' + prng.below(26) as u8)).collect();
+        cluster.file += &format!(" manual echo {noise}\n");
+    }
+    let mut tab = cluster.played(&MemoryArea::default());
+    tab.send(Msg::Share(ShareMsg::Show));
+    assert!(tab.model.state().advises_file_with_names());
+
+    keep_names(&mut tab, true);
+    assert!(!tab.model.state().advises_file_with_names());
+}
+
+#[test]
 fn a_picture_that_is_saved_before_the_preview_is_drawn_has_no_name() {
     let mut tab = SeededCluster::new(0).played(&MemoryArea::default());
     send(&mut tab.model, Msg::Share(ShareMsg::Show));

@@ -3,7 +3,7 @@
 
 use figure::drawing::SceneView;
 use text::{Lang, text};
-use view::export::share::{LINK_LIMIT, describe_link_length};
+use view::export::share::describe_link_length;
 use yew::{Callback, Event, Html, InputEvent, classes, html};
 
 use crate::components::keep_names::keep_names_switch;
@@ -59,6 +59,9 @@ fn dialog_content(model: &Model, send: &Callback<Msg>) -> Html {
             { names_choice(model, send) }
             { main_buttons(model, send) }
             { link_status(model, share) }
+            if model.state().advises_file_with_names() {
+                <p class="share-hint"><b>{ lang.text("share-names-in-file") }</b></p>
+            }
             <details class="share-more" open={model.choices.mode == LayoutMode::Lab}>
                 <summary data-testid="share-more">{ lang.text("share-more") }</summary>
                 { link_section(model, share, send) }
@@ -143,13 +146,9 @@ fn link_status(model: &Model, share: &ShareDialog) -> Html {
             <p class={classes!("share-copied", has_failed.then_some("failed"))} role="status"
                 data-testid="share-copied">{ status }</p>
             if has_failed { { link_field(share, lang) } }
-            if is_too_long(share) { { link_length(share, lang) } }
+            if share.is_link_too_long() { { link_length(share, lang) } }
         </>
     }
-}
-
-fn is_too_long(share: &ShareDialog) -> bool {
-    share.chosen_link().chars().count() > LINK_LIMIT
 }
 
 fn link_field(share: &ShareDialog, lang: Lang) -> Html {
@@ -178,7 +177,7 @@ fn link_section(model: &Model, share: &ShareDialog, send: &Callback<Msg>) -> Htm
         <section>
             <h3>{ lang.text("share-links") }</h3>
             if share.copied != Some(false) { { link_field(share, lang) } }
-            if !is_too_long(share) { { link_length(share, lang) } }
+            if !share.is_link_too_long() { { link_length(share, lang) } }
             if share.short_address.is_some() {
                 <div class="share-row">
                     { message_button("share-copy-address", "copy-address", ShareMsg::CopyAddress,
