@@ -429,6 +429,7 @@ editor-play = Play it
 editor-saved = Saved
 editor-save = Save the file
 editor-save-hint = To turn the file into a web page, run this command. Add `--single-file` for one HTML file to present.
+editor-dial-needs-figure = Only the page that this command makes shows your dial.
 editor-save-pictures = Save the pictures
 editor-pictures-failed = The browser could not draw the pictures. Save the file and run regionscope render on it.
 editor-story-link = Link to the story

@@ -414,6 +414,7 @@ editor-play = 播放
 editor-saved = 已保存
 editor-save = 保存文件
 editor-save-hint = 运行下面的命令，可把该文件做成网页。加上 `--single-file` 则生成用于演示的单个 HTML 文件。
+editor-dial-needs-figure = 只有这条命令生成的网页会显示你的旋钮。
 editor-save-pictures = 保存图片
 editor-pictures-failed = 浏览器无法绘制这些图片。请保存文件，再用 regionscope render 处理它。
 editor-story-link = 故事链接

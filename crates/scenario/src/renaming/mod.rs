@@ -119,7 +119,8 @@ fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
         }
     }
 
-    // A dial holds the text of the whole file.
+    // A dial holds the text of the whole file, with its names. Readers lose nothing with it: only
+    // `figure` shows a dial, and that reads the editor's file.
     scenario.dial = None;
     scenario.dial_mistake = None;
     print_commands_again(scenario, &has_titles);

@@ -91,6 +91,9 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
                 </button>
                 <p class="mute">{ with_inline_code(lang.text("editor-save-hint")) }</p>
                 <code>{ format!("regionscope figure {}", editor.file_name(".scn")) }</code>
+                if editor.parsed.as_ref().is_ok_and(|parsed| parsed.scenario.dial.is_some()) {
+                    <p class="mute">{ lang.text("editor-dial-needs-figure") }</p>
+                }
             </div>
         </details>
     }
