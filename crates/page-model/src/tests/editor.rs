@@ -376,7 +376,7 @@ fn the_embeds_picture_is_the_storys_opening_whichever_step_is_selected() {
     let [first, second] = [1, 2].map(|step| {
         tab.send(EditorMsg::Select(step));
         tab.send(OutputMsg::OpenMenu);
-        tab.editor().posters.clone()
+        tab.editor().posters.clone().expect("they have been drawn")
     });
 
     assert_eq!(first, second);

@@ -150,7 +150,7 @@ fn dialog_outputs(model: &mut Model) -> Vec<Output> {
 /// All that the editor's open menu gives out, except for the story's file.
 fn editor_outputs(tab: &mut CourseTab) -> Vec<Output> {
     let shared = tab.editor().shared().expect("the story has no error");
-    let [wide, narrow] = tab.editor().posters.clone();
+    let [wide, narrow] = tab.editor().posters.clone().expect("they have been drawn");
     let model = &mut tab.model;
     vec![
         ("the link", unpack(shared.link.as_ref().expect("it is short"))),
@@ -234,6 +234,18 @@ mod random {
             assert!(renamed_ending == ending(&tab), "seed {seed}");
         }
     }
+}
+
+#[test]
+fn the_editors_posters_lose_the_names_at_once_and_are_drawn_in_frames() {
+    let mut tab = SeededCluster::new(0).in_editor();
+    tab.send(OutputMsg::KeepNames(true));
+    send(&mut tab.model, OutputMsg::KeepNames(false).into());
+    assert_eq!(tab.editor().posters, None);
+
+    replay(&mut tab.model);
+    let [wide, _] = tab.editor().posters.clone().expect("they have been drawn");
+    assert!(wide.contains(">Outage of cluster-1<"), "{wide}");
 }
 
 #[test]

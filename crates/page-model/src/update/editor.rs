@@ -7,6 +7,7 @@
 
 mod picture_runs;
 mod play_inputs;
+mod posters;
 mod rehearsal;
 
 use std::rc::Rc;
@@ -16,7 +17,6 @@ use scenario::{Request, RunInput, SavedRun, Scenario};
 use sim::Millis;
 use view::scene::SceneOverrides;
 
-use super::told_story::opening_posters;
 use crate::Model;
 use crate::choices::classroom::editor::{Edit, EditorMsg, OutputMsg, StoryEditor};
 use crate::messages::{Effect, Update};
@@ -33,6 +33,8 @@ pub(crate) struct EditorRuns {
     plan: Option<RehearsalPlan>,
     /// `None` once it has ended.
     rehearsal: Option<Box<Rehearsal>>,
+    /// The run up to the shared story's opening, while Share waits for its posters.
+    opening: Option<PictureRuns>,
 }
 
 impl EditorRuns {
@@ -71,8 +73,8 @@ impl Model {
     /// Whether the editor has anything left to play.
     pub(super) fn is_editor_playing(&self) -> bool {
         let Some(editor) = self.choices.classroom.editor() else { return false };
-        let EditorRuns { pictures, rehearsal, .. } = &self.editor_runs;
-        pictures.has_work() || rehearsal.is_some() || editor.needs_review()
+        let EditorRuns { pictures, rehearsal, opening, .. } = &self.editor_runs;
+        pictures.has_work() || rehearsal.is_some() || opening.is_some() || editor.needs_review()
     }
 
     pub(super) fn handle_editor(&mut self, msg: EditorMsg) -> Update {
@@ -83,11 +85,8 @@ impl Model {
         let needs_posters =
             matches!(msg, EditorMsg::Output(OutputMsg::OpenMenu | OutputMsg::KeepNames(_)));
         let update = self.choices.classroom.handle_editor(msg, self.choices.lang);
-        if needs_posters
-            && let Some(editor) = self.choices.classroom.editor_mut()
-            && let Some(shared) = editor.shared()
-        {
-            editor.posters = opening_posters(&shared.scenario, self.choices.lang);
+        if needs_posters {
+            self.start_posters();
         }
         update
     }
@@ -196,7 +195,11 @@ impl Model {
                 // The frame ends here, so that the picture does not wait for the other runs.
                 false
             }
-            None => self.editor_runs.pictures.work_on_spares() || self.work_on_whole_story(),
+            None => {
+                self.work_on_posters()
+                    || self.editor_runs.pictures.work_on_spares()
+                    || self.work_on_whole_story()
+            }
         }
     }
 

@@ -1,12 +1,8 @@
 //! Opens a story that has arrived as a link, and pages through it. Such a *told* story reuses the
 //! tour: Next plays a step, and with any other action the reader takes over.
 
-use figure::drawing::svg_file;
 use scenario::{ExerciseStatus, OpenedRun, Run, RunInput, RunRecord, SavedRun, Scenario, library};
-use view::Lang;
-use view::picture::Size;
 
-use super::sharing::POSTER_SIZES;
 use crate::Model;
 use crate::choices::screen::LayoutMode;
 use crate::choices::tour::TourMsg;
@@ -31,21 +27,6 @@ fn record_of_opening(story: &Scenario) -> RunRecord {
     // The reader of a lesson's story gets all its steps, and not its task.
     run.set_exercise_status(story.exercise.as_ref().map(|_| ExerciseStatus::Closed));
     run.record().clone()
-}
-
-/// The static pictures of a story's embed, for a wide column and for a narrow one. They show what a
-/// reader gets with the first click: the title, the opening sentence, and the cluster.
-pub(super) fn opening_posters(story: &Scenario, lang: Lang) -> [String; 2] {
-    let mut reader = Model::replayed(story.clone(), record_of_opening(story));
-    reader.runs.told_story = Some(reader.runs.current.scenario.clone());
-    reader.choices.mode = LayoutMode::Embed;
-    reader.choices.lang = lang;
-    reader.refresh();
-
-    POSTER_SIZES.map(|(width, height)| {
-        let drawing = reader.shown.still_drawing(reader.state(), Size::new(width, height));
-        svg_file(story.title.get(lang), story.opening.get(lang), &drawing)
-    })
 }
 
 impl Model {

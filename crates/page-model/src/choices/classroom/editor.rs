@@ -153,8 +153,9 @@ pub struct StoryEditor {
     pub keeps_names: bool,
     /// The address that was copied last. The page shows it, in case the browser has refused that.
     pub copied_address: String,
-    /// The static pictures of an embed as SVG, for a wide column and for a narrow one.
-    pub posters: [String; 2],
+    /// The static pictures of an embed as SVG, for a wide column and for a narrow one. `None`
+    /// until they are drawn.
+    pub posters: Option<[String; 2]>,
     /// Whether the page has yet to start playing this story.
     pub(crate) is_new: bool,
     review: StoryReview,
