@@ -222,7 +222,8 @@ fn no_sentence_stands_in_the_code_of_the_page() {
 }
 
 /// These look for words of both languages in other people's text.
-const READERS_OF_PROSE: [&str; 2] = ["course/src/author/renumber.rs", "course/src/files/chat.rs"];
+const READERS_OF_PROSE: [&str; 3] =
+    ["course/src/author/renumber.rs", "course/src/files/chat.rs", "scenario/src/renaming/words.rs"];
 
 /// Lines with these speak to programmers only.
 const FOR_PROGRAMMERS: [&str; 5] = ["expect(", "panic!", "unreachable!", "assert", "reason = "];
