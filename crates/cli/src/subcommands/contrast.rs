@@ -201,9 +201,9 @@ fn evidence_line(run: &Run) -> Option<String> {
             let programs = claim.programs.get(Lang::En);
             format!("The bug was reproduced on a real cluster{timing}: {programs}.")
         }
-        None => "The bug is simulated only, based on the source code. It was not reproduced on a \
-         real cluster."
-            .to_owned(),
+        None => {
+            "The bug is simulated only. We have not reproduced it on a real cluster.".to_owned()
+        }
     })
 }
 

@@ -53,8 +53,7 @@ fn one_line_says_whether_the_bug_of_an_incident_was_reproduced() {
         contrast(arguments).1.lines().find(|line| line.starts_with("The bug ")).map(str::to_owned)
     };
     let reproduced = "The bug was reproduced on a real cluster: PD 8.5.5; TiKV 8.5.8.";
-    let modelled = "The bug is simulated only, based on the source code. It was not reproduced on \
-                    a real cluster.";
+    let modelled = "The bug is simulated only. We have not reproduced it on a real cluster.";
     assert_eq!(line("pd-10350").as_deref(), Some(reproduced));
     assert!(line("pd-10924").is_some_and(|line| line.contains("cluster, with other timing: PD")));
     assert_eq!(line("pd-5044").as_deref(), Some(modelled));
