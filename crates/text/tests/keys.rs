@@ -106,7 +106,7 @@ fn keys_of_codes() -> Vec<String> {
 }
 
 /// Where text stands that is no sentence of ours.
-const NOT_OURS: [&str; 55] = [
+const NOT_OURS: [&str; 56] = [
     // What the real tools print and log.
     "tool-output/src/answer/",
     "tool-output/src/log",
@@ -162,6 +162,7 @@ const NOT_OURS: [&str; 55] = [
     // Errors of the build and the command line, which are in English.
     "site/src/assets/mod.rs",
     "site/src/generator/manifest.rs",
+    "site/src/generator/single_file.rs",
     // The excuses of commands, which only tests read.
     "scenario/src/incidents.rs",
     // Files for other programs.
