@@ -63,7 +63,7 @@ fn verify_prints_a_row_for_each_answer_to_an_own_exercise() -> Result<()> {
     assert_eq!(verify("", &handout).0, Some(1), "no answer is solved");
 
     let (_, text) = verify("", &(handout.replace("Trainer", "Bo") + &handout));
-    assert!(text.contains("several senders: Bo, Trainer"), "{text}");
+    assert!(text.contains("instead of an answer: Bo, Trainer"), "{text}");
 
     let (_, table) = verify("", &pasted.replace('\n', "\r"));
     expect_file!["verify.golden"].assert_eq(&table);

@@ -82,7 +82,7 @@ mod slow {
         }
 
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 7.5.99", SCALE_IN));
-        let answer = "avoided?\nNot known: there are no simulated results for 7.5.99.\n";
+        let answer = "finish?\nNot known: there are no simulated results for 7.5.99.\n";
         assert!(text.contains(answer), "{text}");
     }
 

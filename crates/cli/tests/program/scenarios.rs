@@ -61,7 +61,7 @@ fn the_summary_does_not_call_stopped_tiflash_replicas_available() -> Result<()> 
 fn checks_and_strictness_decide_the_exit_status() {
     for (lines, plain, strict) in [
         ("start store 1", 0, 1),
-        ("start store 1\ncheck refused running   already", 0, 0),
+        ("start store 1\ncheck refused already   running", 0, 0),
         ("start store 1\ncheck refused tombstone", 1, 1),
         ("start store 1\ncheck running 1", 0, 1),
         ("stop store 1\ncheck refused", 1, 1),

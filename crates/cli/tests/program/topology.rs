@@ -127,7 +127,8 @@ fn set_changes_a_setting_and_a_red_cell_names_the_flags_that_help() {
 tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }, { host: n4 }, { host: n5 }]";
     let (_, text) = with_topology(file, "plan t.yaml");
     assert!(text.contains("Any two machines ✕ Some rows unavailable"), "{text}");
-    assert!(text.contains("67% more disk space. To try that: `--set max-replicas=5`"), "{text}");
+    let advice = "67% more disk space. To try these settings, add `--set max-replicas=5`";
+    assert!(text.contains(advice), "{text}");
     assert!(text.contains("from t.yaml") && text.contains("config show replication"), "{text}");
 
     let (status, text) = with_topology(file, "plan t.yaml --set max-replicas=5");
@@ -172,7 +173,7 @@ fn check_deals_each_drill_or_says_why_it_is_skipped() {
     assert_eq!(status, Some(0), "{text}");
     assert!(text.contains("ok drill-pd-member-lost"), "{text}");
     assert!(
-        text.contains("skipped drill-partition: Its texts assume exactly 3 replicas"),
+        text.contains("skipped drill-partition: The drill is written for exactly 3 replicas"),
         "{text}"
     );
 
