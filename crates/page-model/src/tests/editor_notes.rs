@@ -282,6 +282,8 @@ fn no_link_has_a_comment_and_the_own_link_opens_the_own_draft() {
 #[test]
 fn a_story_without_steps_says_that_it_has_no_pictures() {
     let mut tab = editor_for_file("scenario own\nreleases 8.5.8\nstore 1,2,3 tikv\n");
+    // The draft begins with a step that waits for the first elections.
+    tab.send(Edit::Delete);
 
     let effects = tab.model.update(OutputMsg::SavePictures.into()).effects;
 
