@@ -184,7 +184,9 @@ mod random {
         let folder = Folder::new()?;
         for seed in seeds::sample(2, 64) {
             let random = &mut Prng::new(seed);
-            let mut model = open_editor(&start(seeds::choose(seed, library::incident_ids())));
+            // The first incident is by far the slowest, so only the whole sweep reaches it.
+            let incident = seeds::choose(seed + 1, library::incident_ids());
+            let mut model = open_editor(&start(incident));
             for _ in 0..2 {
                 let index = random.below(editor(&model).draft.steps().len());
                 model.update(EditorMsg::Select(index).into());
