@@ -1,7 +1,7 @@
 //! Stories and the lab as one HTML file that fetches nothing: for a talk, or where there is no web
 //! host. `unpack-lab.js` opens the lab.
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use explore::dial::DialMarks;
@@ -35,14 +35,16 @@ pub struct StoryWithMarks {
 /// the compressed lab. `address` is the public URL that its first and its last slide show.
 ///
 /// # Errors
-/// If there is no story, or the bundle is incomplete.
+/// If the bundle is incomplete.
+///
+/// # Panics
+/// If there is no story.
 pub fn single_file(
     stories: &[StoryWithMarks],
     lang: Lang,
     bundle: &Bundle,
     address: Option<&str>,
 ) -> Result<String> {
-    ensure!(!stories.is_empty(), "a talk needs a story");
     let assets = Assets::from_bundle(bundle)?;
     let styles = figure_css();
     let script = figure_js();
