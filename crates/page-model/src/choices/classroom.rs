@@ -72,7 +72,7 @@ pub enum ClassroomMsg {
     Refresh,
     /// Copy this text to the clipboard.
     Copy(String),
-    /// Keep this version of the open lesson: its link was copied by hand, or is being embedded.
+    /// Keep this version of the open lesson: its link was copied by hand.
     KeepHandedOut,
 }
 

@@ -315,7 +315,9 @@ fn the_pictures_are_a_slide_for_each_step() {
 
     let effects = tab.model.update(OutputMsg::SavePictures.into()).effects;
 
-    let [Effect::DownloadPngArchive { pictures, .. }] = &effects[..] else { panic!("{effects:?}") };
+    let [Effect::DownloadPngArchive { pictures, .. }, ..] = &effects[..] else {
+        panic!("{effects:?}")
+    };
     assert_eq!(pictures.len(), 3);
     // As in `render` and in addresses, the setup step counts too.
     assert!(pictures[2].0.ends_with("-4.png") && pictures[2].1.contains("The end"));

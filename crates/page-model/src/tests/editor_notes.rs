@@ -261,6 +261,15 @@ fn the_id_follows_the_title_until_it_is_chosen_or_given_out() {
 }
 
 #[test]
+fn an_embedded_story_keeps_its_id() {
+    let mut tab = editor_for(&playground_run(OUTAGE));
+    set(&mut tab, DraftField::Title, "A long night");
+    tab.send(OutputMsg::Embed);
+    set(&mut tab, DraftField::Title, "Another title");
+    assert_eq!(story(&tab).id, "a-long-night");
+}
+
+#[test]
 fn no_link_has_a_comment_and_the_own_link_opens_the_own_draft() {
     let file = "# secret\nscenario own\nreleases 8.5.8\nstore 1,2,3 tikv\n\
                 step\ntitle en Issue #1\n    # secret\n    wait 1s\n";

@@ -478,6 +478,7 @@ impl Classroom {
                 msg,
                 EditorMsg::Output(
                     OutputMsg::Copy(_)
+                        | OutputMsg::Embed
                         | OutputMsg::SaveFile
                         | OutputMsg::SavePictures
                         | OutputMsg::SaveHtml(_)

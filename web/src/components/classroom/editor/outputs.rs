@@ -70,7 +70,7 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
                         onclick={send_from_dropdown(send, copy(link))}>
                         { lang.text("share-copy-link") }
                     </button>
-                    { embed_button(shared, editor.posters.as_ref(), lang) }
+                    { embed_button(shared, editor.posters.as_ref(), lang, send) }
                     // The menu stays open, so that the button shows that the file is being made.
                     <button type="button" data-testid="save-story-html"
                         aria-disabled={editor.packed_file_name.is_some().then_some("true")}
@@ -101,12 +101,18 @@ fn share_menu(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html
 
 /// The button for the site's embed dialog, which reads the story's link and its static pictures
 /// from the button's attributes.
-fn embed_button(story: &SharedStory, posters: Option<&[String; 2]>, lang: Lang) -> Html {
+fn embed_button(
+    story: &SharedStory,
+    posters: Option<&[String; 2]>,
+    lang: Lang,
+    send: &Callback<Msg>,
+) -> Html {
     let [wide, narrow] = posters.cloned().unwrap_or_default();
     html! {
         <button type="button" aria-haspopup="dialog" data-testid="embed-story" data-embed=""
             data-steps="" data-run={story.link.clone().ok()} data-wide={wide} data-narrow={narrow}
             disabled={posters.is_none()} data-file-name={story.file_name(".html")}
+            onclick={send_on_event(send, OutputMsg::Embed.into())}
             data-en={story.scenario.title.get(Lang::En).to_owned()}
             data-zh={story.scenario.title.get(Lang::Zh).to_owned()}>
             { lang.text("embedding-open") }

@@ -16,7 +16,6 @@ use super::texts::other_texts;
 use crate::components::classroom::dropdown;
 use crate::components::send_on_event;
 use page_model::Model;
-use page_model::choices::classroom::ClassroomMsg;
 use page_model::choices::classroom::editor::{
     Edit, EditQuestion, EditorMsg, OutputMsg, StoryEditor, TASK_START_FIELD_ID, notes_id,
 };
@@ -156,7 +155,7 @@ pub(super) fn lesson_outputs(model: &Model, editor: &StoryEditor, send: &Callbac
                     // The site's embed dialog reads these attributes.
                     <button type="button" class="screen-link" aria-haspopup="dialog" data-embed=""
                         data-lesson="" data-run={link.clone()} data-testid="embed-lesson"
-                        onclick={send_on_event(send, ClassroomMsg::KeepHandedOut.into())}
+                        onclick={send_on_event(send, OutputMsg::Embed.into())}
                         data-file-name={editor.file_name(".html")}
                         data-en={title.get(Lang::En).to_owned()}
                         data-zh={title.get(Lang::Zh).to_owned()}>

@@ -26,6 +26,8 @@ pub enum OutputMsg {
     Check,
     /// Copy this address of the story or the lesson.
     Copy(String),
+    /// The embed dialog opens. The site's script shows it, and gives out the code or an HTML file.
+    Embed,
     SaveFile,
     SavePictures,
     /// The browser could not draw one of the pictures.
@@ -84,6 +86,7 @@ impl StoryEditor {
                 self.copied_address.clone_from(&address);
                 Some(Effect::CopyToClipboard(address))
             }
+            OutputMsg::Embed => None,
             OutputMsg::SaveFile => {
                 let name = self.file_name(".scn");
                 Some(Effect::Download { name, kind: "text/plain", text: self.text.clone() })
