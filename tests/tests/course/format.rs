@@ -3,7 +3,7 @@
 use anyhow::Result;
 use course::{Lesson, check_lesson, variant_for_name};
 use scenario::revision::essential_script;
-use scenario::{Run, SavedRun, Scenario};
+use scenario::{Run, SavedRun, Scenario, without_comments};
 
 use super::{LESSON, assert_recorded, changed, lesson};
 
@@ -61,10 +61,12 @@ fn both_spellings_of_an_accent_are_one_student_and_keep_their_variants() {
 
 #[test]
 fn a_link_keeps_the_variants_of_a_lesson() {
-    for lesson in [lesson(LESSON), Lesson::built_in("majority").expect("it is a lesson")] {
+    let majority = Lesson::built_in("majority").expect("it is a lesson");
+    let uncommented = lesson(&without_comments(LESSON));
+    for (lesson, linked) in [(lesson(LESSON), uncommented), (majority.clone(), majority)] {
         let link =
             format!("https://example.org/course/?class#{}", lesson.to_link().expect("short"));
-        assert_eq!(Lesson::from_link(&link), Ok(lesson));
+        assert_eq!(Lesson::from_link(&link), Ok(linked));
     }
 }
 

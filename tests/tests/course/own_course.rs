@@ -1,7 +1,7 @@
 //! The file and the link of a trainer's own course.
 
 use course::{Course, Handout, Lesson, Progress, ProgressStatus};
-use scenario::OpenedRun;
+use scenario::{OpenedRun, without_comments};
 
 use super::{LESSON, changed, lesson};
 
@@ -25,10 +25,11 @@ fn a_course_is_the_same_as_file_and_link_however_it_was_saved() {
     assert_eq!((course.title.as_str(), course.to_string()), ("值班 <b>", saved()));
     let link = course.to_link().expect("it is short");
     let (front, back) = link.split_at(70);
-    for text in [
-        format!("\r\n{}\r\n\r\n", saved().replace('\n', "\r\n")),
-        saved().trim_end().to_owned(),
-        format!("https://example.org/course/?class#{front}\n> {back}."),
+    let uncommented = read(&without_comments(&saved())).expect("it opens");
+    for (text, course) in [
+        (format!("\r\n{}\r\n\r\n", saved().replace('\n', "\r\n")), &course),
+        (saved().trim_end().to_owned(), &course),
+        (format!("https://example.org/course/?class#{front}\n> {back}."), &uncommented),
     ] {
         assert_eq!(
             Handout::from_file_or_link(&text),
