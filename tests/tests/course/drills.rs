@@ -253,7 +253,7 @@ fn an_outage_is_the_students_only_where_clients_were_still_served() {
     let careless =
         played("stores-crashed", &format!("stop store 4; wait 30s; start store 4; {start}"));
     let told = reason(&careless);
-    assert!(told.contains("`stop store 4` stopped store 4, which left Region"), "{told}");
+    assert!(told.contains("`stop store 4` stopped TiKV 4, which left Region"), "{told}");
 }
 
 #[test]
@@ -262,7 +262,7 @@ fn a_harm_in_a_lesson_names_its_command() {
         (
             "rolling-restart",
             "start store 2; wait 20s; stop store 3; pd-ctl store limit all 20; wait 30s",
-            "`stop store 3` stopped store 3, and Region",
+            "`stop store 3` stopped TiKV 3, and Region",
         ),
         ("address-cache", "tiup cluster restart regionscope; wait 1m", "`tiup cluster restart"),
         ("rolling-restart", "DROP TABLE shop.orders; heal", "The cause was `DROP TABLE shop.o"),
@@ -405,7 +405,7 @@ fn a_repair_that_puts_a_majority_on_one_machine_passes_with_a_warning() {
 #[test]
 fn starting_given_up_nodes_is_a_harm_and_only_a_warning_in_the_earlier_revision() {
     let start = "tiup cluster start regionscope";
-    let warning = "A node that unsafe recovery had given up was started (store 1,2,6).";
+    let warning = "A node was started after unsafe recovery had removed it (store 1,2,6).";
     let run = played("dead-learners", start);
     assert!(reason(&run).starts_with(warning), "{}", reason(&run));
     assert_eq!(DrillReview::new(&run).commands()[0].rating, CommandRating::Harmful);
@@ -426,7 +426,10 @@ fn a_start_is_a_harm_only_after_the_student_has_given_the_store_up() {
     let recover = "pd-ctl unsafe remove-failed-stores 1,2; wait until recovery finished";
     assert_eq!(reason(&played("disks-lost", &format!("{start}; {recover}"))), "");
     let reason = reason(&played("disks-lost", &format!("{recover}; {start}")));
-    assert!(reason.contains("had given up was started (store 1,2)"), "{reason}");
+    assert!(
+        reason.contains("started after unsafe recovery had removed it (store 1,2)"),
+        "{reason}"
+    );
 }
 
 #[test]

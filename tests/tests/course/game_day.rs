@@ -98,7 +98,7 @@ fn a_waiting_recovery_has_a_hint_until_it_fails_after_the_time_that_the_hint_say
         let lines = format!("pd-ctl unsafe remove-failed-stores {stores}; wait {minutes}m");
         let mut run = answer(library::load(lesson).expect("it is listed"), &lines);
         let hint = &hints(&run)[0].en;
-        assert!(hint.contains(&format!("fails after about {word} minutes")), "{hint}");
+        assert!(hint.contains(&format!("after about {word} minutes")), "{hint}");
 
         enter(&mut run, "wait 1m");
         assert_eq!(hints(&run), [], "{lesson}");

@@ -144,11 +144,11 @@ fn a_harm_calls_a_store_by_its_host() -> Result<()> {
 fn a_drill_whose_texts_would_be_untrue_is_skipped() {
     assert_eq!(
         reason_to_skip(pay(2, "max-replicas 5\n"), "drill-stores-crashed"),
-        "Its texts assume exactly 3 replicas of each Region, and this cluster has 5."
+        "The drill is written for exactly 3 replicas of each Region, and this cluster has 5."
     );
     assert_eq!(
         reason_to_skip(pay(2, "pd-members 5\n"), "drill-pd-member-lost"),
-        "Its texts assume exactly 3 members of PD, and this cluster has 5."
+        "The drill is written for exactly 3 PD members, and this cluster has 5."
     );
     let raised = pay(2, "step\n    pd-ctl config set max-replicas 5\n");
     assert!(reason_to_skip(raised, "drill-stores-crashed").ends_with("this cluster has 5."));
@@ -211,7 +211,7 @@ fn a_drill_that_fails_its_trial_is_skipped_for_the_next() {
     );
     let before_online_recovery = cluster_of(&pay(2, "").file().replace("7.5.8", "5.4.3"));
     let reason = reason_to_skip(before_online_recovery, "drill-disks-lost");
-    assert!(reason.contains("refused `pd-ctl unsafe remove-failed-stores"), "{reason}");
+    assert!(reason.contains("`pd-ctl unsafe remove-failed-stores 1,22` was refused"), "{reason}");
 }
 
 #[test]

@@ -28,7 +28,8 @@ fn a_tiflash_count_of_0_is_a_mistake_unless_the_solution_sets_it_from_that_state
 
     let (ratings, reasons) = review(&played(&[SAVE, RECOVER, RESET, "wait 10m", NO_TIFLASH]));
     assert_eq!(ratings, [Unrated, Unrated, Unrated, Unrated, Unrated, Mistake]);
-    assert!(reasons[5].contains("never restored: shop.orders is at 100%"), "{reasons:?}");
+    let undone = "never reached again: The TiFlash replica of shop.orders is at 100%";
+    assert!(reasons[5].contains(undone), "{reasons:?}");
 
     // This goal would fail by itself half an hour later, once the lost TiFlash store is Down.
     let (ratings, _) = review(&played(&["ssh tikv-5 sudo mount -a", NO_TIFLASH]));

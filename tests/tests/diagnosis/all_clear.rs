@@ -286,7 +286,7 @@ fn a_list_of_tiflash_replicas_without_a_closing_line_may_lack_rows() {
     }
 
     assert_eq!(with(&csv).health(), Health::Healthy);
-    assert!(with(&csv).short().contains("whether `tiflash_replica` has more rows"));
+    assert!(with(&csv).short().contains("further rows of `tiflash_replica`"));
     let header = csv.split_inclusive('\n').next().expect("it has a header");
     assert!(!with(header).printed().contains(Code::LeftoverRule.name()));
 }

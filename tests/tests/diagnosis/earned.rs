@@ -84,7 +84,11 @@ fn a_store_that_pd_has_evicted_as_slow_cannot_take_the_leaders() {
     );
 
     let single = "max-replicas 1\nstore 1,2,3 tikv\ntable shop.orders regions 9";
-    after(single, "wait 1s").answers("pd-ctl store delete 2", Safety::Unknown, "leaders: TiKV 3");
+    after(single, "wait 1s").answers(
+        "pd-ctl store delete 2",
+        Safety::Unknown,
+        "wait for them: TiKV 3",
+    );
 }
 
 #[test]

@@ -178,7 +178,7 @@ fn old_addresses_of_pd_that_survive_a_restart_are_corrected_first() {
 
     assert!(step(failure(30) + &failure(60)).command().starts_with("tiup cluster restart"));
     let note = step(failure(30) + &restart + &failure(60)).note(Lang::En);
-    assert!(note.starts_with("Correct PD’s addresses"), "{note}");
+    assert!(note.starts_with("First correct PD’s addresses"), "{note}");
 }
 
 #[test]

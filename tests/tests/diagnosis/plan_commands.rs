@@ -435,10 +435,10 @@ fn diagnose_and_plan_give_the_same_warning_and_the_same_way_on() {
     type_line(&mut run, "pd-ctl unsafe remove-failed-stores 1,2");
     type_line(&mut run, "wait 13m");
     let [diagnosis, plan] = printed(&mut run);
-    let next = "(1, 2), upgrade to 7.5.8, and run the recovery again. This cannot be undone";
+    let next = "(1, 2), upgrade to 7.5.8 and run the recovery again. This cannot be undone";
     assert!(diagnosis.contains(next), "{diagnosis}");
     for text in [diagnosis, plan] {
-        assert!(text.contains("Upgrade to 7.5.8, and run the recovery again"), "{text}");
+        assert!(text.contains("Upgrade to 7.5.8 and run the recovery again"), "{text}");
         assert!(!text.to_lowercase().contains("lost for good"), "{text}");
     }
 }

@@ -172,7 +172,10 @@ fn steps_keep_sql_apart_from_the_shell_and_set_apart_what_gives_up_stores() {
 fn living_stores_get_a_what_if_and_machines_are_told_apart() {
     let snapshot = case("restart-or-scale-in", &[]);
     let page = html(&snapshot, None);
-    assert!(page.contains("machine 10.0.1.1, 5 Regions would lose their majority"), "{page}");
+    assert!(
+        page.contains("machine 10.0.1.1 failed, 5 Regions would lose their majority"),
+        "{page}"
+    );
     let page = html(&snapshot, Some(&BTreeSet::from([1, 2].map(StoreId))));
     assert!(
         page.contains(">5 Regions would lose their majority without stores 1, 2</h1>"),
@@ -205,7 +208,7 @@ fn the_verdict_is_followed_by_what_to_do_first() {
     let page = html(&snapshot, None);
     let heading = format!("<strong>{}</strong></h1>", report(&snapshot, None).headline());
     let next_step = "Next step</b> Start store 1 or store 4, and no data is lost. Exception: \
-                     never start a store that was removed with `tikv-ctl unsafe-recover`";
+                     never start a store that was removed with <code>tikv-ctl unsafe-recover</code>";
     assert!(page.contains(&heading) && page.contains(next_step), "{page}");
     let without_4 = BTreeSet::from([1, 6, 8].map(StoreId));
     let text = html(&snapshot, Some(&without_4));

@@ -316,7 +316,7 @@ fn what_is_not_checked_is_not_safe() {
             "location-labels",
             r#"ALTER TABLE shop.orders SET TIFLASH REPLICA 0 LOCATION LABELS "zone""#,
             Safe,
-            "queries on these tables run on TiKV and can overload it",
+            "the table’s queries run on TiKV and can overload it",
         ),
     ] {
         let input = case(name);

@@ -207,7 +207,11 @@ fn a_store_that_pd_has_drained_is_simply_started() {
     let drained = Situation::after(FIVE, "stop store 5; wait 50m");
 
     assert!(drained.causes(Code::StoreDown)[0].contains("no replicas left"));
-    assert!(next_line(&drained).ends_with("If the process hangs, restart it with"));
+    assert!(
+        next_line(&drained).ends_with(
+            "If the process hangs, restart it with `tiup cluster restart NAME -N NODE`."
+        )
+    );
 }
 
 #[test]

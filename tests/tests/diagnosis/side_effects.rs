@@ -98,7 +98,7 @@ fn replicas_that_were_rebuilt_in_other_data_centers_are_named_with_the_full_disk
     let loss = "too many voters in one `dc`. If any one of these fails, a Region loses its \
                 majority: hill, lake";
     assert!(report.contains(loss), "{report}");
-    assert!(report.contains("past `low-space-ratio`: TiKV 2 (tikv-2:20160)"), "{report}");
+    assert!(report.contains("(past `low-space-ratio`): TiKV 2 (tikv-2:20160)"), "{report}");
 }
 
 #[test]

@@ -419,7 +419,7 @@ fn a_lost_majority_says_which_stores_suffice_and_prints_their_start_once() {
 
     let text = lost.printed();
     assert_eq!(text.matches("1. [shell] Start the stores").count(), 1, "{text}");
-    assert!(text.contains("The same steps as under [no-majority]"), "{text}");
+    assert!(text.contains("Follow the same steps as under [no-majority]"), "{text}");
     assert!(text.contains("and others (`--json` lists them all)"), "{text}");
 }
 

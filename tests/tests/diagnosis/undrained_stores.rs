@@ -23,7 +23,8 @@ use super::situation::Situation;
 
 const SETUP: &str = "store 1,2,3,4,5 tikv\nstore 6 tiflash\ntable db.t regions 4";
 const COPY: &str = "copy its disk if it can still be read";
-const NO_REPAIR: &str = "only if nobody has removed TiKV 1 with `tikv-ctl unsafe-recover`";
+const NO_REPAIR: &str =
+    "only if nobody has removed TiKV 1 (tikv-1:20160) with `tikv-ctl unsafe-recover`";
 
 /// The files of a trial, apart from the named ones.
 fn trial(name: &str, missing: &[&str]) -> Snapshot {
@@ -87,7 +88,8 @@ fn a_silent_store_is_started_or_deleted_only_if_no_repair_has_left_it_out() {
     let outage = Situation::after(SETUP, "stop store 1,2; wait 1m");
     outage.answers(start, Safe, NO_REPAIR);
     assert!(outage.short().contains(
-        "nothing is lost. But do not start a store that was removed with `tikv-ctl unsafe-recover`"
+        "no data is lost. Exception: never start a store that was removed with \
+         `tikv-ctl unsafe-recover`"
     ));
 
     let force = "tiup cluster scale-in prod -N tikv-1:20160 --force";

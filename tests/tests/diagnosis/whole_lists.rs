@@ -145,7 +145,7 @@ fn a_filtered_list_is_worse_than_a_missing_one_if_the_answer_depends_on_it() {
 fn stores_and_regions_without_their_marks_allow_no_safe_answer() {
     for (file, program, words) in [
         ("store.json", ".stores[]", "The list of stores in the files may be incomplete"),
-        ("store.json", ".stores[] | select(.store.state_name == \"Up\")", "may be incomplete"),
+        ("store.json", ".stores[] | select(.store.state_name == \"Up\")", "not show all stores"),
         ("region.json", "del(.regions[].pending_peers)", "down and pending peers"),
     ] {
         let cluster = Situation::after(FIVE, "wait 1s");

@@ -205,14 +205,14 @@ fn advice_for_one_region_names_the_table_that_it_breaks_and_the_release() {
     assert!(start.results.iter().all(|result| result.is_good), "{start:#?}");
 
     let [with_bug, with_fix] = &recover.results[..] else { panic!("{recover:#?}") };
-    assert!(!with_bug.is_good && with_bug.sentence.contains("writes work"), "{recover:#?}");
+    assert!(!with_bug.is_good && with_bug.sentence.contains("writes worked again"), "{recover:#?}");
     assert_eq!(
         with_bug.warnings[0],
         "Other problems remain in 8.5.2: shop.stock has no working TiFlash replica."
     );
     let other_repairs = with_fix.other_repairs.as_deref().unwrap_or_default();
     assert!(other_repairs.contains("Add 2 TiKV"), "{recover:#?}");
-    assert!(with_fix.sentence.contains("8.5.8: the cluster was healthy"), "{recover:#?}");
+    assert!(with_fix.sentence.contains("8.5.8, the cluster was healthy"), "{recover:#?}");
 }
 
 mod slow {

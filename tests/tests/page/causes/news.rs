@@ -79,7 +79,10 @@ fn the_repair_of_one_region_counts_the_others_of_the_shown_tables() {
     let mut play = Play::at_end_of("tikv-18440", 0);
     play.enter("pd-ctl operator add remove-peer 52973 503", 90);
 
-    assert_eq!(play.narrate_with_symptom().headline, "Region 52973 is repaired; 8 remain.");
+    assert_eq!(
+        play.narrate_with_symptom().headline,
+        "Region 52973 is repaired; 8 are still broken."
+    );
 }
 
 #[test]
