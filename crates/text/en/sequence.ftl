@@ -91,7 +91,7 @@ message-ask-member = Is the member on store { $store } gone?
 ## Arrows with several messages
 message-topic-heartbeats = heartbeats
 message-topic-entries = log entries
-message-topic-votes = vote messages
+message-topic-votes = votes
 message-topic-snapshots = snapshots
 message-topic-lookups = address lookups
 message-topic-recovery = recovery messages
