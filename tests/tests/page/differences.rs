@@ -144,7 +144,7 @@ fn an_exported_picture_recedes_and_has_the_decisions() {
     let file = svg_file("", "", &Drawing::from_picture(&wide(&last_step("pd-10350")), Lang::En));
 
     assert!(file.contains("}.p-omitted { display: none; }") && file.contains(" p-omitted\""));
-    assert!(file.contains(">TiFlash too</tspan>, and <tspan"), "{file}");
+    assert!(file.contains(">TiFlash stores too</tspan> and <tspan"), "{file}");
 }
 
 mod slow {

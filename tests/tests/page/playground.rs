@@ -328,7 +328,7 @@ fn both_releases_look_up_a_listed_member_and_one_logs_less() {
     let menu = top_actions(&visit.views()[0], Some(EntityRef::Pd), AllowedActions::ALL, Lang::En);
     assert!(visit.choose(menu.last().expect("PD can lose its records")));
     visit.wait(5 * MINUTE);
-    assert!(visit.sentence(1).contains("but logs less"), "{}", visit.sentence(1));
+    assert!(visit.sentence(1).contains("but logs it less often"), "{}", visit.sentence(1));
     let logged =
         |at: usize| visit.views()[at].matrix.failed_lookups.iter().map(|it| it.logged).sum::<u64>();
     assert!(5 * logged(1) < logged(0), "{} and {}", logged(0), logged(1));

@@ -188,7 +188,7 @@ fn what_helps_begins_with_the_repair_of_the_filled_button() {
     screen.ask_why();
     assert_eq!(
         screen.what_helps(),
-        ["If the data of TiKV 1 is lost: Start PD; Add a TiKV store; Give up TiKV 1"]
+        ["If the data of TiKV 1 is lost: Start PD; Add a TiKV store; Remove TiKV 1 for good"]
     );
 }
 
@@ -300,7 +300,7 @@ fn a_remedy_that_adds_stores_of_both_engines_names_both() {
 
     let title = &screen.what_helps()[1];
     let start = "If the data of TiKV 2 and TiFlash 503 is lost: \
-                 Add a TiKV store; Add a TiFlash store; Give up";
+                 Add a TiKV store; Add a TiFlash store; Remove TiKV 2";
     assert!(title.starts_with(start), "{title}");
 }
 
