@@ -222,7 +222,7 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
         visit.wait(SECOND / 2);
     }
     seen.dedup();
-    let is_coming = |at: usize| seen.iter().any(|both| both[at].contains("on its way"));
+    let is_coming = |at: usize| seen.iter().any(|both| both[at].contains("being built"));
     assert!(!is_coming(0) && is_coming(1), "{seen:?}");
 }
 

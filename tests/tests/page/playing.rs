@@ -65,7 +65,7 @@ fn commands_of_one_kind_share_a_line_and_a_short_wait_keeps_it() {
              wait until recovery finished; wait 15s",
             &[
                 "Now: TiKV 1 and 2 stop.",
-                "Now: unsafe recovery runs, and gives up TiKV 1 and 2.",
+                "Now: unsafe recovery removes TiKV 1 and 2.",
                 "Now: waiting 15 seconds.",
             ],
         ),

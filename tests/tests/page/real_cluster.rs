@@ -79,7 +79,7 @@ mod slow {
         assert!(!story.contains("Bug reproduced") && !story.to_lowercase().contains("tried on"));
 
         let list = page("incidents/index.html");
-        assert!(list.contains("from 6.1.0</span>"));
+        assert!(list.contains("6.1.0 and later</span>"));
         assert!(list.contains("<span>Simulated only</span>"));
         assert!(list.contains("tikv#18440 · Bug reproduced on real TiKV and PD"));
     }

@@ -185,8 +185,12 @@ fn a_single_change_of_members_has_the_form_of_the_release_that_sent_it() {
         (Release::V6_2_0, format!("{upgrade}; {add}"), new),
     ] {
         let played = Played::in_cluster(ONE_REGION, release, &lines);
-        assert_eq!(fields(&played.card("Add a learner on TiKV 4"))[0], order, "{release}: {lines}");
-        let append = fields(&played.card("Member change: TiKV 4 as learner")).join("\n");
+        assert_eq!(
+            fields(&played.card("Add a learner on store 4"))[0],
+            order,
+            "{release}: {lines}"
+        );
+        let append = fields(&played.card("Member change: store 4 as learner")).join("\n");
         assert!(append.contains(entry), "{release}: {lines}: {append}");
     }
 }
@@ -200,7 +204,7 @@ fn a_recovery_demotes_a_single_voter_in_the_second_form_in_every_release() {
         .replace("voters 1 2 3", "voters 1 2");
     let lines = "stop store 1; wait 30; pd-ctl unsafe remove-failed-stores 1; wait 120";
     let played = Played::in_cluster(&two_voters, Release::V6_1_0, lines);
-    let append = fields(&played.card("Member change: TiKV 1 as learner")).join("\n");
+    let append = fields(&played.card("Member change: store 1 as learner")).join("\n");
     assert!(append.contains(" ChangePeerV2(AddLearnerNode"), "{append}");
 }
 
