@@ -61,7 +61,7 @@ fn a_wait_that_gives_up_says_so() {
     for (condition, is_told) in [("all regions led", false), ("recovery failed", true)] {
         type_line(&mut model, &format!("wait until {condition} for at most 20s"));
         until(&mut model, |model| model.choices.console.pending_wait.is_none());
-        assert_eq!(last_answer(&model).contains("gave up"), is_told, "{condition}");
+        assert_eq!(last_answer(&model).contains("timed out"), is_told, "{condition}");
     }
 }
 
