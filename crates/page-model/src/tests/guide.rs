@@ -146,7 +146,7 @@ fn an_election_is_shown_and_a_long_wait_is_skipped_on_request() {
     let mut model = playground();
     touch(&mut model, Part::Switch(vec![StoreId(1)]));
     let seen = watch(&mut model, |model| model.runs.pace.awaited.is_some_and(Awaited::is_long));
-    assert!(seen.iter().filter(|it| it.contains("asks for votes")).count() >= 20);
+    assert!(seen.iter().filter(|it| it.contains("starts an election")).count() >= 20);
     let due = model.runs.pace.awaited.and_then(Awaited::due);
     assert!(!model.is_jumping_to_deadline());
     send(&mut model, Msg::Guide(GuideMsg::Skip));

@@ -81,7 +81,7 @@ mod slow {
             assert!(hunt.tries.len() <= 60 && !hunt.left_out.is_empty(), "{id}: {hunt:?}");
             let last = hunt.steps.last().expect("it has steps");
             let title = step_title(last, &hunt.scenario.setup, Lang::En);
-            assert!(title.starts_with("Unsafe recovery: gives up TiKV "), "{id}: {title}");
+            assert!(title.starts_with("Unsafe recovery: removes TiKV "), "{id}: {title}");
 
             // The result has waited for its button.
             send(&mut model, SearchMsg::Play.into());

@@ -155,7 +155,7 @@ fn a_failing_lookup_leads_to_its_fix_and_to_the_risk_of_that() {
         replay(&mut model);
         let narration = model.shown.narration();
         assert!(narration.sentence.contains(words), "{narration:?}");
-        assert!(!narration.headline.contains("does better"), "{narration:?}");
+        assert!(!narration.headline.ends_with("does better."), "{narration:?}");
     }
 }
 

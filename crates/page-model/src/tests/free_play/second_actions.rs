@@ -420,7 +420,7 @@ fn a_new_store_that_gets_missing_replicas_is_not_said_to_get_moved_ones() {
     let transcript =
         after(&["Fail something > Fail zone dc1", "Unsafe recovery", add_store]).transcript;
     assert!(transcript.contains("replicas on TiKV 6."), "{transcript}");
-    assert!(!transcript.contains("moving"), "{transcript}");
+    assert!(!transcript.contains(" moving"), "{transcript}");
 }
 
 #[test]
