@@ -314,7 +314,7 @@ mod slow {
                 2,
                 "{format:?}"
             );
-            assert_drawn(&story.steps[6], format, &["so I did not replace it"]);
+            assert_drawn(&story.steps[6], format, &["listed, so I added none"]);
         }
         assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
         assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);
