@@ -218,7 +218,7 @@ fn the_second_act_counts_the_same_lookups_and_ends_them() {
 
         let (run, beats) = clicked("tour-lookups-cure", pause);
         assert_shows(&beats[0][0], &["Not found", "failed lookups"], pause);
-        assert_shows(&beats[0][1], &["1 failed lookup ", "Not found: given up"], pause);
+        assert_shows(&beats[0][1], &["1 failed lookup ", "Not found: stopped asking"], pause);
         let mut texts = beats.iter().flatten().flat_map(Drawing::texts);
         assert_eq!(texts.find(|text| text.contains("outdated")), None, "no address has changed");
         assert_eq!(

@@ -76,8 +76,8 @@ fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
     };
     assert_eq!(
         told(Question::Member(RegionId(60), StoreId(503))),
-        "Region 60 still lists a replica on store 503 that does not answer. The root cause is a \
-         bug in this release: unsafe recovery deleted a TiFlash replica but left it in the \
+        "Region 60 still lists a replica on TiFlash 503 that does not answer. The root cause is \
+         a bug in this release: unsafe recovery deleted a TiFlash replica but left it in the \
          Region’s member list."
     );
     assert_eq!(
