@@ -23,7 +23,7 @@ export const readTalk = (story) => {
     talkStories.push({ id: findOne(main, ".story", HTMLElement).dataset.story ?? "", main, sides });
   };
   add(document.importNode(findOne(document, "main", HTMLElement), true), document.body.dataset.sides);
-  for (const template of findAll(document, ".later-story")) {
+  for (const template of findAll(document, "[data-later-story]")) {
     if (template instanceof HTMLTemplateElement) add(findOne(template.content, "main", HTMLElement), template.dataset.sides);
   }
 };

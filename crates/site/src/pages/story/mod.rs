@@ -183,7 +183,7 @@ pub(crate) fn single_file_document(
         <>
             { content(0) }
             { for (1..stories.len()).map(|index| html! {
-                <template class="later-story" data-sides={sides(index)}>
+                <template data-later-story="" data-sides={sides(index)}>
                     { content(index) }
                 </template>
             }) }
