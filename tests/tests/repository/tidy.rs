@@ -71,15 +71,16 @@ const PAGE_LAYERS: [(&str, &[&str]); 5] = [
 ];
 
 /// The same for the console's grammar.
-const COMMAND_LAYERS: [(&str, &[&str]); 9] = [
+const COMMAND_LAYERS: [(&str, &[&str]); 10] = [
     ("look", &[]),
     ("naming", &[]),
+    ("link_clauses", &[]),
     ("nodes", &[]),
     ("read", &["nodes"]),
     ("request", &["read"]),
     ("grammar", &["naming", "read", "request"]),
     ("families", &["read", "request", "grammar"]),
-    ("line", &["naming", "nodes", "read", "request", "grammar", "families"]),
+    ("line", &["naming", "link_clauses", "nodes", "read", "request", "grammar", "families"]),
     ("console", &["read", "request", "grammar", "families", "line"]),
 ];
 
