@@ -208,7 +208,8 @@ fn the_verdict_is_followed_by_what_to_do_first() {
     let page = html(&snapshot, None);
     let heading = format!("<strong>{}</strong></h1>", report(&snapshot, None).headline());
     let next_step = "Next step</b> Start store 1 or store 4, and no data is lost. Exception: \
-                     never start a store that was removed with <code>tikv-ctl unsafe-recover</code>";
+                     never start a store that was removed with \
+                     <code>tikv-ctl unsafe-recover</code>";
     assert!(page.contains(&heading) && page.contains(next_step), "{page}");
     let without_4 = BTreeSet::from([1, 6, 8].map(StoreId));
     let text = html(&snapshot, Some(&without_4));

@@ -78,7 +78,8 @@ pub(crate) fn figure(options: &Options) -> Result<ExitReason> {
             terminal::print_note(TOO_LONG);
             return Ok(ExitReason::NotEnoughData);
         }
-        // This prints whatever does not happen as the scenario says. Such a scenario gets no figure.
+        // This prints whatever does not happen as the scenario says. Such a scenario gets no
+        // figure.
         if !soundness::check(&scenario) {
             return Ok(ExitReason::NotAsExpected);
         }

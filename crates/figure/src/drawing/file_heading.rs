@@ -66,8 +66,8 @@ impl FileHeading {
     }
 
     /// A slide's heading, in the largest font that leaves the scene its size. If no readable font
-    /// does that, the heading takes room from the scene. It shrinks further only if even that is not
-    /// enough, which [`split_sentence`] prevents wherever a further slide is possible.
+    /// does that, the heading takes room from the scene. It shrinks further only if even that is
+    /// not enough, which [`split_sentence`] prevents wherever a further slide is possible.
     pub(super) fn for_slide(headline: &str, sentence: &str, room: HeadingRoom) -> FileHeading {
         for em in SLIDE_FONT_SIZES {
             let heading = FileHeading::new(headline, sentence, em, room.width, room.corner);

@@ -1,9 +1,9 @@
 //! Plays the story in the editor, and turns what the author does in the picture into edits.
 //!
-//! After an edit, the story plays behind the screen, in the slices of the animation frames. First it
-//! plays only up to the selected step, for the picture: see [`PictureRuns`]. Then the [`Rehearsal`]
-//! plays all steps for their words and outcomes, and at last the editor's review judges them. An
-//! edit of words alone starts none of these. Start at [`Model::sync_editor`].
+//! After an edit, the story plays behind the screen, in the slices of the animation frames. First
+//! it plays only up to the selected step, for the picture: see [`PictureRuns`]. Then the
+//! [`Rehearsal`] plays all steps for their words and outcomes, and at last the editor's review
+//! judges them. An edit of words alone starts none of these. Start at [`Model::sync_editor`].
 
 mod picture_runs;
 mod play_inputs;

@@ -1,8 +1,8 @@
 //! Draws Share's pictures without the user's names.
 //!
 //! A drawing has shortened and wrapped its names, so they cannot be replaced in it. Instead, a
-//! second page opens the renamed run as the receiver of its link would, and Share takes all pictures
-//! from there. That page replays in the slices of the animation frames.
+//! second page opens the renamed run as the receiver of its link would, and Share takes all
+//! pictures from there. That page replays in the slices of the animation frames.
 
 use std::rc::Rc;
 
@@ -39,8 +39,8 @@ impl Model {
         self.renamed_page.is_some() && self.choices.share.pictures.is_none()
     }
 
-    /// Replays a slice on the second page, and takes its pictures once it has ended. Returns whether
-    /// there is more to do.
+    /// Replays a slice on the second page, and takes its pictures once it has ended. Returns
+    /// whether there is more to do.
     pub(super) fn work_on_renamed_page(&mut self) -> bool {
         let Some(page) = &mut self.renamed_page else { return false };
         let is_behind = |page: &Model| page.is_replaying() || page.runs.is_recording_behind();

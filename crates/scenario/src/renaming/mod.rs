@@ -1,8 +1,8 @@
 //! Replaces the names of a user's own cluster, so that a run or a story can be shared.
 //!
 //! The renamed run has to end as the original does. So names are replaced in the parsed scenario
-//! and commands, where a zone `a` or a table `store` cannot be mistaken for a keyword, and different
-//! names stay different. Only the author's texts are searched for words.
+//! and commands, where a zone `a` or a table `store` cannot be mistaken for a keyword, and
+//! different names stay different. Only the author's texts are searched for words.
 //!
 //! Start at [`rename`]. `walk` and `requests` visit every name, `found` collects them,
 //! `replacements` chooses the new ones, and `words` replaces them in texts. `written` reads the
@@ -41,7 +41,8 @@ impl Scenario {
         self.setup.names_hosts && self.deal.is_none() && !library::contains(self)
     }
 
-    /// The same story with names such as `tikv-3` and `zone-1`. Like a printed copy, it has no dial.
+    /// The same story with names such as `tikv-3` and `zone-1`. Like a printed copy, it has no
+    /// dial.
     #[must_use]
     pub fn renamed(&self) -> Scenario {
         let mut scenario = self.clone();

@@ -1,3 +1,5 @@
+//! Tests of the renaming of runs and stories.
+
 use std::mem::discriminant;
 
 use super::*;

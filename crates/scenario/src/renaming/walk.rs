@@ -270,8 +270,8 @@ impl NameWalk<'_> {
         }
     }
 
-    /// Visits the host of `HOST[:PORT]`. The port stays, because TiUP derives node IDs and the names
-    /// of systemd units from it.
+    /// Visits the host of `HOST[:PORT]`. The port stays, because TiUP derives node IDs and the
+    /// names of systemd units from it.
     pub(super) fn address(&mut self, address: &mut String) {
         let has_port = |(_, port): &(&str, &str)| port.bytes().all(|byte| byte.is_ascii_digit());
         let host_len =

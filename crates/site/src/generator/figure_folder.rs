@@ -61,8 +61,8 @@ impl FigureFolder {
     }
 
     /// Those of the other figures that were written for another address, or by another version of
-    /// RegionScope. They have to be written again, because all stories of a folder share one address
-    /// and one lab.
+    /// RegionScope. They have to be written again, because all stories of a folder share one
+    /// address and one lab.
     ///
     /// # Errors
     /// If the bundle is incomplete.

@@ -1,8 +1,8 @@
 //! Plays the editor's story up to the end of the selected step, for the picture.
 //!
-//! A simulated cluster cannot be copied, so a run cannot go back to the start of a step. For a story
-//! that is slow to play, *spare* runs therefore wait before the selected step. An edit of that step
-//! takes one of them, and has only that step to play.
+//! A simulated cluster cannot be copied, so a run cannot go back to the start of a step. For a
+//! story that is slow to play, *spare* runs therefore wait before the selected step. An edit of
+//! that step takes one of them, and has only that step to play.
 
 use scenario::{RunInput, Scenario};
 use sim::Millis;

@@ -1,6 +1,6 @@
-//! A talk's public address and its QR code: on the first slide for the audience to follow along, and
-//! as the last slide to take home. The code is drawn when the page is built, so no page downloads an
-//! encoder.
+//! A talk's public address and its QR code: on the first slide for the audience to follow along,
+//! and as the last slide to take home. The code is drawn when the page is built, so no page
+//! downloads an encoder.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

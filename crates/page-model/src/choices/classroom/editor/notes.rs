@@ -1,5 +1,5 @@
-//! The *notes* tell the author what is wrong with a draft, or what an edit has outdated. Each stands
-//! at its section, with the clicks that end it. Start at [`StoryEditor::notes`].
+//! The *notes* tell the author what is wrong with a draft, or what an edit has outdated. Each
+//! stands at its section, with the clicks that end it. Start at [`StoryEditor::notes`].
 
 use course::author::{NoteFix, SectionId};
 use figure::story::flaws::{FlawKind, StoryFlaw};
