@@ -156,7 +156,7 @@ mod slow {
             for error in [saved.share_link(&run).err(), SavedRun::from_link(&saved.to_link()).err()]
             {
                 let message = error.context("the link is too long")?.to_string();
-                assert!(message.contains("131072 characters, and 1 MiB"), "{message}");
+                assert!(message.contains("131072 characters, or 1 MiB"), "{message}");
             }
             assert!(SavedRun::from_file("run.scn", &saved.to_file())? == saved);
         }
