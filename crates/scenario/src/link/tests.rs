@@ -154,7 +154,7 @@ fn links_of_a_wrong_text_are_refused() {
     let refused =
         |text: &str| SavedRun::from_link(&encode_run_link(text)).expect_err("it is wrong");
     let message = |text: &str| refused(text).to_string();
-    assert_eq!(refused(&"#\n".repeat(MAX_LINK_TEXT_BYTES)), LinkError::TooLong);
+    assert_eq!(refused(&"x\n".repeat(MAX_LINK_TEXT_BYTES)), LinkError::TooLong);
     let other = message("scenario tikv-1\nrun\ncluster 8.5.2\nuntil 1s");
     assert!(other.ends_with("but found `tikv-1`"), "{other}");
     // raft-rs panics on a region that nobody can lead.
