@@ -73,7 +73,10 @@ fn messages_are_recorded_in_slices_and_only_while_the_view_is_open() {
     model.work_slice();
     assert!(model.wants_frames() && model.shown.sequence().sequence.is_none());
     finish_recording(&mut model);
-    assert!(labels(&model, 0)[0].starts_with("A write"), "a quiet Region shows its last write");
+    assert!(
+        labels(&model, 0)[0].starts_with("Append write"),
+        "a quiet Region shows its last write"
+    );
     assert_eq!(model.runs.run().clusters()[0].cluster.fingerprint(), fingerprint);
 
     send(&mut model, ViewMsg::OneRegion.into());
@@ -108,7 +111,7 @@ fn selecting_an_arrow_pauses_and_playing_on_closes_its_card() {
     let before = labels(&model, 0);
     assert!(model.runs.playback.clock.is_playing());
 
-    select(&mut model, 0, "A write");
+    select(&mut model, 0, "Append write");
     assert!(!model.runs.playback.clock.is_playing());
     assert_eq!(labels(&model, 0), before);
     let card = model.shown.sequence().card.clone().expect("it is selected");

@@ -133,8 +133,8 @@ fn notice_of(file: &str) -> String {
 #[test]
 fn a_file_opens_without_a_dial_that_would_mislead() {
     for (right, wrong, expected) in [
-        ("2m story", "1s500ms story", "Line 2: expected a value that gives another"),
-        ("1500ms 2m", "0s", "Line 2: expected a value that gives another"),
+        ("2m story", "1s500ms story", "Line 2: expected a value that gives a different run"),
+        ("1500ms 2m", "0s", "Line 2: expected a value that gives a different run"),
         ("    wait {PAUSE}", "    wait 1s", "Line 2: expected a value that changes the run"),
         ("1500ms", "long", "Line 16, with the value `long`: expected a"),
         ("1500ms", "31d", "Line 16, with the value `31d`: more than 31 days"),
