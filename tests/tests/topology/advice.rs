@@ -61,7 +61,7 @@ fn two_changes_are_named_if_one_is_not_enough() {
 fn too_few_groups_are_named_as_the_obstacle() {
     assert_eq!(
         advice(&three_zones(2), "Any two zones").as_deref(),
-        Some("No setting helps. TiKV would need at least 5 zones, and is spread over only 3.")
+        Some("No setting helps. TiKV would need at least 5 zones, but is spread over only 3.")
     );
 }
 

@@ -81,7 +81,7 @@ fn the_form_describes_a_cluster_and_says_what_is_wrong_with_it() {
     });
     planner.set_form(&form.to_string());
     assert!(html(&planner).contains("only if zone east fails"));
-    assert!(html(&planner).contains("at least 3 zones, and is spread over only 2"));
+    assert!(html(&planner).contains("at least 3 zones, but is spread over only 2"));
     let played = failure_scenario(&planner, "");
     assert_eq!(played.setup.tables[0].name, "pay.ledger");
     assert_eq!(played.releases.into_iter().next(), Release::from_name("7.5.6"));
