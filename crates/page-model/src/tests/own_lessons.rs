@@ -10,7 +10,7 @@ use super::tab::MemoryArea;
 use super::*;
 use crate::choices::classroom::CoursePage;
 use crate::choices::classroom::answers::ReplayBudget;
-use crate::choices::classroom::editor::{EXAMPLE, EditorMsg, StorySource};
+use crate::choices::classroom::editor::{EXAMPLE, Edit, EditorMsg, StorySource};
 use crate::choices::classroom::lesson::LessonMsg;
 use crate::choices::classroom::trainer::{HandoutChoice, TrainerMsg, newer_text};
 use crate::runs::storage::StorageArea;
@@ -129,11 +129,16 @@ fn the_form_is_opened_again_and_renaming_keeps_the_id() {
     let first = id(&tab);
     tab.send(EditorMsg::SetField(DraftField::Title, "Renamed ".into()));
     let mut again = tab.reloaded();
-    assert_eq!((&again.editor().draft, id(&again)), (&tab.editor().draft, first.clone()));
+    assert_eq!((&again.editor().draft, id(&again)), (&tab.editor().draft, id(&tab)));
     assert!(!again.editor().shows_text());
     assert_ne!(id(&CourseTab::new(&shared, &address)), first);
 
-    let edited = again.editor().text.replace("Renamed", "Edited") + "# a comment\n";
+    // A story's ID follows its title only until the story has a task.
+    again.send(Edit::AddTask);
+    again.send(EditorMsg::SetField(DraftField::Title, "A lesson".into()));
+    assert_eq!(id(&again).as_deref(), Some("scenario renamed"));
+
+    let edited = again.editor().text.replace("A lesson", "Edited") + "# a comment\n";
     again.send(EditorMsg::ShowText(true));
     write(&mut again, &edited);
     let again = again.reloaded();
