@@ -141,6 +141,8 @@ impl Naming<'_> {
     fn card_names(self, list: &str) -> Option<String> {
         let mut names = String::new();
         let mut previous_engine = None;
+        // A list from a command, such as `1,2`, gets the spaces of a sentence.
+        let list = list.replace(", ", ",").replace(',', ", ");
         for part in list.split_inclusive(SEPARATORS) {
             let word = part.trim_end_matches(SEPARATORS);
             let Some(id) = self.store_called(word) else {

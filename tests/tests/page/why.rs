@@ -82,7 +82,7 @@ fn an_answer_begins_with_two_sentences_without_identifiers() -> Result<()> {
     );
     assert_eq!(
         told(Question::Process(StoreId(2))),
-        "TiKV 2 stopped. It began with this: Stopped TiKV 1,2,TiFlash 502."
+        "TiKV 2 stopped. It began with this: Stopped TiKV 1, 2, TiFlash 502."
     );
     for event in 0..events.len() {
         let text = told(Question::Event(EventId(event as u64)));
