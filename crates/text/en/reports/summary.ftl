@@ -93,7 +93,7 @@ next-gated-steps = `{ $flag }` prints the steps of this repair, with their check
 next-also = Also: { $note }
 next-then = Then: { $note }
 next-all-steps = To see all steps, add `{ $flag }`
-next-more-steps = That step alone is not enough. To see all steps, add `{ $flag }`
+next-more-steps = That alone is not enough. Follow all steps. To see them, add `{ $flag }`
 
 ## The last lines
 

@@ -37,7 +37,7 @@ summary-lost-majority = { $count ->
     [one] { $silence }，因此该 Region 失去了多数派
    *[other] { $silence }，因此这些 Region 失去了多数派
 }
-summary-more-evidence = 还有更多类似的依据
+summary-more-evidence = `--full` 会显示更多依据
 summary-concerns = 涉及范围：{ $subjects }
 summary-regions-of = { $tables } 的 { $regions }
 summary-with = { $data }，位于 { $stores }
