@@ -41,7 +41,7 @@ message-change-leave-joint = 退出 joint 状态
 ## Between a leader and PD
 message-leads = 我是任期 { $term } 的 Leader
 message-voters = Voter：store { $voters }
-message-voters-and-learners = Voter：store { $voters }；Learner：{ $learners }
+message-voters-and-learners = Voter { $voters }；Learner { $learners }
 message-joint = joint 状态，结束后的 Voter 为 { $voters }
 message-new-range = 新的范围，version { $version }
 message-down-peers = 失联的成员：store { $stores }

@@ -130,12 +130,12 @@ fn a_decision_leads_to_the_plans_that_differ() {
     let mut model = tour_at_contrast();
     click_picture(&mut model, 0, ClickTarget::Decision(0));
     assert!(
-        labels(&model, 0).contains(&"Plan: demote TiKV 1, 2, TiFlash 502".to_owned()),
+        labels(&model, 0).contains(&"Plan: demote stores 1, 2, 502".to_owned()),
         "{:?}",
         labels(&model, 0)
     );
 
-    select(&mut model, 1, "Plan: demote TiKV 1, 2, TiFlash 502, 503");
+    select(&mut model, 1, "Plan: demote stores 1, 2, 502, 503");
     let card = &model.shown.sequence().card.as_ref().expect("it is selected").message;
     let values = card.fields.iter().flat_map(|field| &field.values);
     let differing: Vec<&str> =
