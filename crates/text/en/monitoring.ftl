@@ -13,10 +13,10 @@ alerts-value = value
 alerts-facts = { $nodes } · since { $time }
 monitoring-more = { $more } more
 
-chart-stores = as PD sees them
+chart-stores = according to PD
 chart-regions = affected Regions
-chart-leaders = as PD knows them
-chart-latency = 99%
+chart-leaders = according to PD
+chart-latency = 99th percentile
 chart-errors = failed statements per minute
 chart-line = { $label } is now { $now } and has ranged from { $lowest } to { $highest }
 chart-no-data = No data
