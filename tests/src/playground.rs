@@ -60,6 +60,6 @@ pub fn skip_to_contrast(browser: &Browser) -> Result<()> {
 /// Takes all steps of the first act, so that the ending stands below the repaired cluster.
 pub fn skip_to_ending(browser: &Browser) -> Result<()> {
     skip_to_contrast(browser)?;
-    take_step(browser, "Repair 8.5.2")?;
+    take_step(browser, "Repair the 8.5.2 cluster")?;
     browser.find(".tour-ending").map(drop)
 }

@@ -1,8 +1,8 @@
 ### The causes of harm, as clauses, and the sentences that say what follows from them
 
 cause-and-more = { $count ->
-    [one] { $listed }, and there is one more cause
-   *[other] { $listed }, and there are { $count } more causes
+    [one] { $listed }, plus one other problem
+   *[other] { $listed }, plus { $count } other problems
 }
 cause-pd-identity = PD has lost the cluster's ID
 cause-pd-lost = { $count ->
@@ -57,8 +57,8 @@ cause-blacklisted = { $from } has blacklisted { $to }
 cause-lookup = { $from } cannot find the address of { $to }
 cause-stored-region = PD rejects the leader's reports because of its saved record of Region { $region }
 cause-store-shortage = { $count ->
-    [one] there is only { $count } { $engine } store for { $wanted } replicas
-   *[other] there are only { $count } { $engine } stores for { $wanted } replicas
+    [one] only { $count } { $engine } store is usable for { $wanted } replicas
+   *[other] only { $count } { $engine } stores qualify for { $wanted } replicas
 }
 cause-no-spare-store = no other { $engine } store is free
 cause-rule = rule `{ $name }`
@@ -100,5 +100,5 @@ rule-stalled = No write completes. The leader still sends heartbeats, so no new 
 rule-other-site = With DR Auto-Sync, a write must also reach the other site. Writes wait until PD lets one site continue alone.
 rule-queries = A query on TiFlash fails if no replica answers, or if a replica lags for too long. Writes need only TiKV.
 rule-tiflash-replica = A TiFlash replica needs a learner in each Region of its table. Queries can use it only after TiDB has seen all those learners.
-rule-scale-in = A store that is being scaled in becomes a Tombstone once PD has moved all its replicas.
-rule-writes-go-on = A write needs only a majority of the voters.
+rule-scale-in = A store is fully scaled in (state Tombstone) only once PD has moved all its replicas.
+rule-writes-go-on = A Region takes writes while most of its voters work.

@@ -285,14 +285,14 @@ episode-table-created = A new table is empty. TiDB asks for a split, so that the
 episode-table-dropped = The table's Regions remain, shown as "other data". TiDB deletes the rows later, during garbage collection.
 episode-policy = A placement policy says where replicas belong. PD applies it only to the tables that use it.
 episode-labels = Labels say where a store is, such as its zone. PD uses a label to place replicas if a rule or `location-labels` names it.
-episode-pd-member-gone = The other members carry on. PD works as long as more than half of them run.
+episode-pd-member-gone = PD's other members carry on. PD works as long as more than half of them run.
 episode-steers-pd = This affects PD's scheduling from now on. Each Region still has a leader and all its replicas.
 episode-held-back = { $done }, but { $cause }
 episode-works-but = Writes go on. Still unresolved: { $finding }.
 episode-nothing-to-repair = The command has changed nothing.
 episode-matters-after-start = { $store } is stopped, so this has no effect until you start it.
 episode-raft-resends = Raft resends any message that gets no answer. This fault slows writes down, but no committed write is lost.
-episode-arrive-late = The messages arrive late, but none is lost. Anything that waits for one takes that much longer.
+episode-arrive-late = The messages arrive late, but none is lost. Anything that waits for a message takes that much longer.
 episode-raft-sorts = Raft numbers its log entries, so each write is still applied once and in order. Writes go on.
 episode-weights = When PD balances the cluster, a store with a higher weight gets more leaders or replicas.
 episode-rules-checked = PD checks each Region against the placement rules. Where it can, it adds, moves or removes replicas to meet them.
@@ -347,7 +347,7 @@ episode-leader-lost = { $count ->
 episode-writes-wait = Only a leader accepts writes. Writes to a Region fail until its other voters elect a new leader.
 episode-election = { $count ->
     [one] { $done }, and Region { $region } is waiting for a new leader
-   *[other] { $done }, and { $count } Regions are waiting for new leaders
+   *[other] { $done }, and Regions are waiting for new leaders
 }
 episode-election-goes-on = { $count ->
     [one] { $done }. Region { $region } is still waiting for a new leader
@@ -366,9 +366,9 @@ episode-pd-starting-empty = PD is starting with empty disks
 episode-pd-rebuilding = PD lost its store records and is restarting
 episode-pd-rebuilding-from = PD is being rebuilt from { $member }
 episode-restarted-to-register = the stores restarted to register with the rebuilt PD
-episode-restart-costs-leaders = The Regions lost their leaders in the restart. Writes fail until they elect new ones.
+episode-restart-costs-leaders = The Regions lost their leaders in the restart. Writes fail until new leaders are elected.
 episode-pd-electing = { $done }, and PD is electing a leader
-episode-pd-election = Writes and most reads need a timestamp from PD's leader. They fail until PD has elected one.
+episode-pd-election = Writes and most reads need a timestamp from PD's leader. They fail until PD has elected a leader.
 
 ## A store is absent
 
@@ -399,7 +399,7 @@ episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-not-rebuilt-yet = { $store } is Down, and its replicas are not rebuilt yet
-episode-hibernated-leaders = { $sentence } Idle Regions hibernate, so their old leaders do not notice.
+episode-hibernated-leaders = { $sentence } Idle Regions hibernate, so their old leaders still think they lead.
 episode-skipping = Fast-forwarding until PD stops waiting for { $store } and marks it Down…
 episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data and then the newer writes.
 episode-replica-replaced = PD replaced { $absent }'s replica with one on { $store }
@@ -504,7 +504,7 @@ episode-refuses-writes = { $store } refuses new writes. Its leaders hand over to
 
 ## PD
 
-episode-pd-serves = PD has a leader, { $leader }, so reads and writes get their timestamps. { $running } of PD's { $total } members are running.
+episode-pd-serves = { $leader } leads PD and gives each transaction its timestamp. { $running } of PD's { $total } members are running.
 episode-pd-new-view = PD's new leader may list a running store as Disconnected until that store's next heartbeat.
 episode-stores-register = The rebuilt PD has no record of any store. Each store must restart to register again.
 episode-pd-knows-all = PD was rebuilt and knows all { $known } stores
@@ -579,7 +579,7 @@ episode-tiflash-asked = { $count ->
     [one] you asked for one TiFlash replica of { $tables }
    *[other] you asked for { $count } TiFlash replicas of { $tables }
 }
-episode-pd-checks-list = PD compares that number with each Region's member list, then adds or removes learners.
+episode-pd-checks-list = PD compares the requested count with each Region's member list, then adds or removes learners.
 episode-dead-learner-stays = a dead learner of { $tables } is still a member
 episode-dead-learner-unwanted = No TiFlash replica is wanted, but PD has not yet removed the dead learner on { $store }.
 episode-reset-without-wait = The replica count went to 0 and back to { $count } before PD could remove the dead learner on { $store }. PD still counts that learner and adds no new one.
@@ -645,19 +645,19 @@ episode-replica-stays = TiKV refuses to remove Region { $region } from { $store 
 episode-keeps-quorum = Another voter is unavailable, so removing this replica would leave no majority. PD tries for a while, then gives up.
 episode-removed = the replica of Region { $region } on { $store } is removed
 episode-will-add = { $wanted ->
-    [one] PD wants one replica of this kind, so it will add a new one.
-   *[other] PD wants { $wanted } replicas of this kind, so it will add a new one.
+    [one] PD wants one replica of this kind, so it will add a replacement.
+   *[other] PD wants { $wanted } replicas of this kind, so it will add a replacement.
 }
 episode-enough-left = The Region still has as many replicas as PD wants, so PD adds none.
 episode-adding-again = PD is adding a new replica of Region { $region } on { $store }
 episode-wants-and-copies = { $wanted ->
-    [one] PD wants one replica on { $engine }. The new one starts empty and gets a snapshot from the leader.
-   *[other] PD wants { $wanted } replicas on { $engine }. The new one starts empty and gets a snapshot from the leader.
+    [one] PD wants one replica on { $engine }. The new replica starts empty and gets a snapshot from the leader.
+   *[other] PD wants { $wanted } replicas on { $engine }. The new replica starts empty and gets a snapshot from the leader.
 }
 episode-put-new = PD put a new replica of Region { $region } on { $store }
 episode-wants-count = { $wanted ->
-    [one] You removed the replica on { $store }. But PD wants one replica of this kind, so it added a new one.
-   *[other] You removed the replica on { $store }. But PD wants { $wanted } replicas of this kind, so it added a new one.
+    [one] You removed the replica on { $store }. But PD wants one replica of this kind, so it added a replacement.
+   *[other] You removed the replica on { $store }. But PD wants { $wanted } replicas of this kind, so it added a replacement.
 }
 episode-removed-again = PD added a replica on { $store } and then removed it
 episode-surplus-removed = PD keeps each Region at the configured number of replicas and removes any extra one.
@@ -711,8 +711,8 @@ service-queries = queries on TiFlash
 
 ## The two sentences that begin the answer to Why?
 
-mechanism-majority = A Region keeps several replicas of its data, and a write counts only once most of the voting replicas have it. The Region therefore works only while more than half of its voters do.
-mechanism-election = Each Region has one leader, which takes every write, confirms every read (including analytics) and sends heartbeats to its followers. If the heartbeats stop, a follower asks for votes and becomes the leader if a majority agrees.
+mechanism-majority = A Region is a slice of a table and has several replicas. The replicas that confirm writes are its voters. A write succeeds only once more than half of the voters have it, so the Region stops working without that majority.
+mechanism-election = In each Region, one replica is the leader. It takes every write and confirms every read, including analytics. If a follower stops hearing from the leader, it asks for votes and becomes the new leader if a majority agrees.
 mechanism-spread = A table is cut into Regions, and each Region has replicas on only a few stores. If any other store fails, that Region is not affected.
 mechanism-catch-up = The leader keeps recent writes in a log and knows how much of it each replica has. A returning replica gets the entries that it missed, or a full snapshot if it missed too many.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down and rebuilds each replica on a store of the same kind that does not have that Region yet.
@@ -722,9 +722,9 @@ mechanism-member-change = PD only requests a membership change: the Region's lea
 mechanism-rules = PD's placement rules say how many replicas each range of rows has and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a leaving store, and to balance stores of clearly different size. With location-labels, it also spreads each Region over the zones.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that does not have that Region yet. If there is no such store, the scale-in waits forever.
-mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own replicas of a table. A query uses all running replicas, so it fails if none runs or if one has fallen behind. These replicas are learners: they receive each write but have no vote, so writes never wait for them.
-mechanism-tiflash-replica = A table's TiFlash replica count becomes a placement rule in PD. PD adds or removes learners until each Region of the table has that many, each on a different TiFlash store.
-mechanism-dead-learner = PD uses a Region's member list to decide whether a replica is missing. A destroyed learner that is still on that list counts as present, so PD adds no new one.
+mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own replicas of a table. A query is spread over the running replicas and skips stopped ones. It fails if a running replica lags, or if all are stopped. TiFlash replicas are learners: they have no vote, so writes never wait for them.
+mechanism-tiflash-replica = A table's TiFlash replica count becomes a placement rule in PD. PD adds or removes learners until each Region of the table has that number of learners, each on a different TiFlash store.
+mechanism-dead-learner = PD uses a Region's member list to decide whether a replica is missing. A destroyed learner that is still on that list counts as present, so PD does not replace it.
 mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery makes a surviving replica the leader and drops the failed voters. Any write that this replica lacks is lost.
 mechanism-give-up = Unsafe recovery removes the failed stores from the cluster for good. It forces a leader only in a Region that has lost its majority; the other Regions lose no write.
 mechanism-recovery-reports = Before each step, unsafe recovery needs a report from every store that is to stay in the cluster. If a report never comes, the recovery waits until its timeout and then fails.
@@ -732,7 +732,7 @@ mechanism-learner-ahead = Unsafe recovery makes the replica with the newest log 
 mechanism-disk-space = A TiKV store with a full disk refuses new writes. A Region accepts writes as long as a majority of its voters has disk space. Without that majority, the leader still sends its log to a full store, so that membership changes can commit.
 mechanism-low-space = PD places no new replica on a store that is low on disk space, so a requested TiFlash replica may stay missing. In this simulation, the existing replicas keep working. Writes never wait for TiFlash.
 mechanism-slow-disk = Each replica saves a write to disk before confirming it. A slow disk loses no writes, but it delays every write that must wait for a replica on that disk.
-mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives them out. PD's members elect that leader, so more than half of them have to run.
+mechanism-timestamps = Each transaction needs a timestamp from PD, and only PD's leader gives out timestamps. PD's nodes elect that leader, so more than half of the nodes must be running.
 mechanism-store-records = PD keeps a list of all stores and their addresses. A store adds itself to that list when it starts. If PD loses the list, each store must restart before the others can find it.
 mechanism-registration = A starting store first tells PD its address and checks that it still belongs to the cluster. It serves no requests until PD answers, even if its data is intact.
 mechanism-address-lookup = A Region lists its members by store ID, and a store asks PD for the address behind each ID. If PD has no record of that store, the lookup fails, and most releases keep repeating it.
@@ -740,7 +740,7 @@ mechanism-blacklist = If a store believes that another store was removed, it bla
 mechanism-retries = After a failed write, a client pauses before it retries, and may have to look up the Region's leader. Writes therefore resume a little after the Region has recovered.
 mechanism-split-and-merge = A Region is a range of rows, and a split or a merge changes the borders between such ranges. A split moves no data, and before a merge PD brings both Regions onto the same stores.
 mechanism-leader-transfer = A leader can hand over to an up-to-date follower by telling it to start an election at once. PD uses such handovers to spread the leaders over the stores.
-mechanism-heartbeats = PD knows the cluster only from heartbeats, which the stores and the Regions' leaders send at intervals. So its view can lag behind the true state.
+mechanism-heartbeats = PD learns about the cluster only from periodic reports (heartbeats), sent by the stores and by each Region's leader. What PD shows can therefore be out of date.
 mechanism-progress = TiDB uses a TiFlash replica only once it is complete, and asks the TiFlash stores for their progress at intervals. If a store that should be alive does not answer, TiDB keeps the old progress.
 mechanism-cluster-id = A cluster has an ID, which PD keeps on its disks and checks in every request. A PD that starts with empty disks creates a new ID, so PD and the old stores reject each other.
 mechanism-apply = A store first appends a write to its Raft log and then applies it to its data. The leader answers the client only after applying it, so writes stop if the leader stops applying.

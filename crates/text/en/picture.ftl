@@ -158,7 +158,7 @@ picture-pd-lists = lists the members
 picture-pd-lists-members-of = lists the members of Region { $region }
 picture-pd-lists-addresses = lists the addresses
 picture-pd-lists-verb = lists
-picture-pd-stores = the stores
+picture-pd-stores = store states
 picture-pd-knows = knows each
 picture-pd-addresses = store's address
 picture-list-members = Members of Region { $region }
@@ -184,9 +184,9 @@ picture-pd-awaits-report = Recovery waits for a report from store { $store }
 picture-pd-awaits-report-short = Recovery waits for store { $store }
 picture-pd-found-nothing = “Recovery finished: I found nothing to repair”
 picture-pd-found-nothing-short = “Recovery found nothing to repair”
-picture-pd-listed = “The dead one is still listed, so I add none”
+picture-pd-listed = “Dead replica still listed: I add no new one”
 picture-pd-listed-short = “Still listed”
-picture-pd-added = “The dead one is removed, so I added one”
+picture-pd-added = “Dead replica removed: I added a new one”
 picture-pd-added-short = “I added a new one”
 picture-pd-gap = Health check: no record of store { $store }. Repair first
 picture-pd-gap-short = Check: no record of { $store }
@@ -221,10 +221,10 @@ decided-omitted-orphan = My recovery plan *did not remove* the dead learner.
 decided-omitted-orphan-short = I *left* the dead learner *listed*.
 decided-named-orphan = My recovery plan *said to remove* the dead learner.
 decided-named-orphan-short = I *said to drop* the dead learner.
-decided-no-learner = The dead learner was *still listed*, so I added *none*.
-decided-no-learner-short = *Still listed*, so I added *none*.
-decided-new-learner = The dead learner was *off my list*, so I added *one*.
-decided-new-learner-short = *Off my list*, so I added *one*.
+decided-no-learner = Dead learner *still listed*, so I *did not replace it*.
+decided-no-learner-short = *Still listed*, so *not replaced*.
+decided-new-learner = The dead learner was *off my list*, so I *replaced it*.
+decided-new-learner-short = *Off my list*, so I *replaced it*.
 decided-retried = PD did not know store { $store }, so I *kept asking*.
 decided-retried-short = I *kept asking*.
 decided-blacklisted = PD did not know store { $store }, so I *blacklisted it*.
@@ -416,7 +416,7 @@ picture-rest = { $count ->
    *[other] { $count } more Regions
 }
 picture-rest-short = { $count } more
-picture-rest-broken = { $count } broken
+picture-rest-broken = { $count } failing
 picture-rest-at-risk = { $count } at risk
 picture-show-all = Show all Regions
 picture-undrawn = { $count ->
@@ -553,8 +553,8 @@ ranges-stores-without-rows = { $count ->
 ranges-faulty-stores = { $count } with a fault
 ranges-count-and-problem = { $counted }, { $problem }
 ranges-broken-elsewhere = { $count ->
-    [one] 1 other Region is broken
-   *[other] { $count } other Regions are broken
+    [one] 1 other Region is failing
+   *[other] { $count } other Regions are failing
 }
 ranges-broken-elsewhere-short = ✕ { $count } elsewhere
 ranges-next-table = Next table: { $table } →

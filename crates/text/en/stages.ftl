@@ -1,10 +1,10 @@
 ### The five stages of a TiFlash replica
 
 stages-title = TiFlash replicas of { $tables }
-stage-request = TiDB requests the replicas
-stage-rule = PD gets a placement rule
+stage-request = TiDB accepts the replica count
+stage-rule = TiDB tells PD to place replicas
 stage-learners = PD adds learners
-stage-data = The learners copy the data
+stage-data = All learners copy the data
 stage-available = TiDB marks the replica available
 
 stage-state-done = done

@@ -1,7 +1,7 @@
 ### 损害的原因（从句），以及说明其后果的句子
 
 cause-and-more = { $count ->
-   *[other] { $listed }，另有 { $count } 个原因
+   *[other] { $listed }，另有 { $count } 个问题
 }
 cause-pd-identity = PD 丢失了集群 ID
 cause-pd-lost = { $count ->
@@ -46,7 +46,7 @@ cause-blacklisted = { $from } 已将 { $to } 加入黑名单
 cause-lookup = { $from } 无法解析 { $to } 的地址
 cause-stored-region = PD 以自己存储的 Region { $region } 为准，拒绝了 Leader 的上报
 cause-store-shortage = { $count ->
-   *[other] { $count } 个 { $engine } store 放不下 { $wanted } 个副本
+   *[other] { $count } 个可用的 { $engine } store 放不下 { $wanted } 个副本
 }
 cause-no-spare-store = 没有其他空闲的 { $engine } store
 cause-rule = 规则 `{ $name }`
@@ -87,5 +87,5 @@ rule-stalled = 写入无法完成。心跳仍然畅通，所以也不会选出�
 rule-other-site = 使用 DR Auto-Sync 时，写入还必须到达另一个站点。在 PD 允许一个站点单独提交之前，写入只能等待。
 rule-queries = 没有 TiFlash 副本应答，或有副本落后太久时，TiFlash 上的查询就会失败。写入只需要 TiKV。
 rule-tiflash-replica = 表的一个 TiFlash 副本，由该表每个 Region 的一个 Learner 组成，TiDB 确认全部就绪后才能使用。
-rule-scale-in = 正在缩容的 store 要等 PD 迁走全部副本后，才会变为 Tombstone。
-rule-writes-go-on = 写入只需要多数 Voter。
+rule-scale-in = PD 迁走 store 上的全部副本后，缩容才会完成（状态变为 Tombstone）。
+rule-writes-go-on = 只要多数 Voter 正常，Region 就能写入。

@@ -308,7 +308,7 @@ episode-leader-lost = { $count ->
 episode-writes-wait = 只有 Leader 接收写入。所以没有 Leader 的 Region 无法写入，直到其余 Voter 选出新的 Leader。
 episode-election = { $count ->
     [one] { $done }，Region { $region } 正在等待新的 Leader
-   *[other] { $done }，{ $count } 个 Region 正在等待新的 Leader
+   *[other] { $done }，有 Region 正在等待新的 Leader
 }
 episode-election-goes-on = { $count ->
     [one] { $done }。Region { $region } 仍在等待新的 Leader
@@ -360,7 +360,7 @@ episode-analytics-fail = { $done }：{ $tables } 的分析查询失败
 episode-analytics-still-fail = { $done }，分析查询仍然失败
 episode-rebuilding = { $store } 已变为 Down，PD 正在重建它的副本
 episode-not-rebuilt-yet = { $store } 已变为 Down，它的副本还有待重建
-episode-hibernated-leaders = { $sentence }空闲的 Region 处于休眠状态，所以它原来的 Leader 毫无察觉。
+episode-hibernated-leaders = { $sentence }空闲的 Region 处于休眠状态，所以它原来的 Leader 仍自认为是 Leader。
 episode-skipping = 正在快进，直到 PD 不再等待 { $store }、把它标记为 Down……
 episode-rebuild-steps = 新副本起初是空的。Region 的 Leader 先向它发送数据快照，再发送日志。
 episode-replica-replaced = PD 已用 { $store } 上的副本替换了 { $absent } 的副本
@@ -599,8 +599,8 @@ service-queries = TiFlash 上的查询
 
 ## The two sentences that begin the answer to Why?
 
-mechanism-majority = 一个 Region 保存多份数据副本，多数有投票权的副本收到写入后，这次写入才算数。所以只要过半的 Voter 正常，它就能工作，否则就会停止。
-mechanism-election = 每个 Region 只有一个 Leader，它接收所有写入，确认所有读取（包括分析查询），并不断告诉 Follower 自己还在。它一旦失联，就会有 Follower 请求投票，得到多数同意后成为新 Leader。
+mechanism-majority = Region 是表的一段数据，有多个副本，其中负责确认写入的副本叫 Voter。超过半数的 Voter 收到写入后，写入才算成功，所以失去多数派的 Region 无法工作。
+mechanism-election = 每个 Region 有一个副本担任 Leader，它处理所有写入，并确认所有读取（包括分析查询）。Follower 收不到 Leader 的消息时会请求投票，得到多数同意就成为新的 Leader。
 mechanism-spread = 表被切分成多个 Region，每个 Region 只在少数几个 store 上有副本。它用不到其他 store，所以那些 store 发生故障时它不受影响。
 mechanism-catch-up = Leader 把最近的写入保存在日志里，并且知道每个副本的进度。离开过的副本会收到缺少的那段日志；如果错过太多，则会收到完整的快照。
 mechanism-replacement = 复制一个 store 的数据代价很高，所以 PD 会先等待没有响应的 store 恢复，默认等 30 分钟。之后 PD 把它标记为 Down，并在还没有该 Region 副本的同类 store 上逐个重建副本。
@@ -610,7 +610,7 @@ mechanism-member-change = 成员变更由 PD 提出，再由 Region 的 Leader �
 mechanism-rules = PD 的放置规则规定了每段数据有多少个副本、放在哪些 store 上。PD 只按这些规则行事，所以只要 Region 健康，没有规则需要的副本都会被移除。
 mechanism-balance = 只有 PD 把副本迁过来，store 上才会有数据。PD 这样做是为了补齐缺少的副本、腾空正在下线的 store，或者平衡数据量相差明显的 store。设置了 location-labels 时，它还会把每个 Region 分散到各个可用区。
 mechanism-scale-in = 缩容不能让 Region 的副本变少，所以 PD 先把每个副本复制到还没有该 Region 副本的 store 上。如果没有这样的 store，缩容会一直等下去。
-mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本。查询会分摊到所有正在运行的副本上，所以没有这样的副本，或者其中一个落后，查询都会失败。这些副本是 Learner：接收每次写入但不参与投票，所以写入从不等待它们。
+mechanism-tiflash-learners = 分析查询从 TiFlash 读取，TiFlash 保存着表的独立副本。查询会分摊到正在运行的副本上，跳过已停止的副本。如果某个运行中的副本落后，或者所有副本都已停止，查询就会失败。TiFlash 副本是 Learner：不参与投票，所以写入从不等待它们。
 mechanism-tiflash-replica = 表的 TiFlash 副本数是给 PD 的一条规则。PD 会添加或移除 Learner，直到表的每个 Region 都有这么多个，并且各在不同的 TiFlash store 上。
 mechanism-dead-learner = PD 根据 Region 的成员列表判断是否缺少副本。已被销毁却仍在列表中的 Learner 会被当作存在，所以 PD 不会补新的。
 mechanism-unsafe-recovery = 失去多数派的 Region 什么都做不了，连成员也无法变更。unsafe recovery 强制一个幸存副本担任 Leader，并去掉故障的 Voter，代价是丢失幸存副本没有的写入。

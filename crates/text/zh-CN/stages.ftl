@@ -1,10 +1,10 @@
 ### The five stages of a TiFlash replica
 
 stages-title = { $tables } 的 TiFlash 副本
-stage-request = TiDB 请求副本
-stage-rule = PD 收到规则
+stage-request = TiDB 接受副本数
+stage-rule = TiDB 通知 PD 放置副本
 stage-learners = PD 添加 Learner
-stage-data = Learner 复制数据
+stage-data = 所有 Learner 复制数据
 stage-available = TiDB 标记为可用
 
 stage-state-done = 已完成

@@ -96,7 +96,7 @@ fn the_tour_is_answered_with_stills_and_the_app_takes_no_result_back() -> Result
     browser.find("[data-testid=live] #suggestion:focus")?;
     let live = browser.execute(sentence_progress_and_button, &[])?;
     ensure!(still == live, "the still has {still}, and the app {live}");
-    playground::take_step(&browser, "Repair 8.5.2")?;
+    playground::take_step(&browser, "Repair the 8.5.2 cluster")?;
     browser.find(".tour-ending")?;
     ensure_no_errors(&browser)
 }

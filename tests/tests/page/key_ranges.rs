@@ -275,7 +275,7 @@ fn the_parts_that_do_not_fit_are_counted_with_their_faults_and_can_all_be_reache
     play.enter("stop store 2; wait 30s");
     let picture = play.picture(&scene, DESKTOP);
     let count = ranges(&picture.panels[0]).hidden_parts.expect("some are hidden").count;
-    let line = format!("{count} more ranges, {count} broken");
+    let line = format!("{count} more ranges, {count} failing");
     assert!(words(&picture).contains(&line), "{}", words(&picture));
 }
 

@@ -213,7 +213,7 @@ fn the_finding_of_the_fix_says_why_tiflash_is_not_ready() {
     visit.wait(10 * SECOND);
     assert_eq!(
         visit.verdicts(),
-        [BLOCKED, "degraded: there is only 1 TiFlash store for 2 replicas"]
+        [BLOCKED, "degraded: only 1 TiFlash store is usable for 2 replicas"]
     );
     visit.reset_tiflash();
     let mut seen = Vec::new();

@@ -207,7 +207,7 @@ mod slow {
                     DrawingKind::OneRegion => &["lists the members"],
                     DrawingKind::KeyRanges => &["PD lists"],
                     DrawingKind::Lookup => &["address"],
-                    DrawingKind::WholeCluster => &["lists the stores"],
+                    DrawingKind::WholeCluster => &["lists store states"],
                 };
                 for format in SceneFormat::ALL {
                     assert_drawn(played, format, expected);
@@ -314,7 +314,7 @@ mod slow {
                 2,
                 "{format:?}"
             );
-            assert_drawn(&story.steps[6], format, &["listed, so I added none"]);
+            assert_drawn(&story.steps[6], format, &["listed, so", "not replace"]);
         }
         assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
         assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);

@@ -100,7 +100,7 @@ fn the_repair_brings_the_replica_back_and_leaves_the_fixed_release_alone() {
         run.finish_script();
         let sides = drawings(&run, 4);
         for side in &sides {
-            assert_shows(side, &["100%", "New learner", "so I added one"], pause);
+            assert_shows(side, &["100%", "New learner", "so I replaced it"], pause);
             assert!(side.texts().all(|text| text != "502" && text != "Dead"), "pause {pause}");
         }
         assert!(learner.is_some() && learner_in_fixed(&run) == learner, "pause {pause}");

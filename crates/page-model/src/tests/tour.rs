@@ -97,7 +97,7 @@ fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
     }
     assert_eq!(model.shown.narration().headline, "With the bug, the replica never comes back.");
     assert_eq!(large_values(&mut model), [BROKEN, WHOLE]);
-    assert_eq!(filled_label(&model), "Repair 8.5.2");
+    assert_eq!(filled_label(&model), "Repair the 8.5.2 cluster");
 
     assert!(click(&mut model) < 150);
     assert_eq!(
@@ -116,7 +116,7 @@ fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
 
     send(&mut model, Msg::Branch(BranchMsg::Undo));
     replay(&mut model);
-    assert_eq!(filled_label(&model), "Repair 8.5.2");
+    assert_eq!(filled_label(&model), "Repair the 8.5.2 cluster");
 }
 
 #[test]

@@ -22,7 +22,7 @@ const MAX_SCREENS: usize = 60;
 
 /// The tour's acts: the button of the ending that begins each, and words of its suggestions.
 const ACTS: [(Option<&str>, &[&str]); 3] = [
-    (None, &["Fail zone dc1", "unsafe recovery", "TiFlash replica", "Repair 8.5.2"]),
+    (None, &["Fail zone dc1", "unsafe recovery", "TiFlash replica", "Repair the 8.5.2 cluster"]),
     (Some("act-1"), &["Remove TiFlash 502", "newest release", "proposed fix", "Restart TiKV 5"]),
     (Some("act-3"), &["Rebuild PD", "Ask for a TiFlash replica", "Remove both dead members"]),
 ];

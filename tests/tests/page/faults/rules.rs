@@ -107,7 +107,7 @@ fn a_policy_with_more_replicas_than_stores_gets_the_missing_ones() {
     let mut screen = three_zones(&format!("{policy}; wait 5m"));
 
     let why = screen.ask_why();
-    assert!(why.contains("nly 6 TiKV stores for 7 replicas"), "{why}");
+    assert!(why.contains("nly 6 TiKV stores qualify for 7 replicas"), "{why}");
     assert_eq!(follow_until_healthy(&mut screen), ["Add a TiKV store"]);
 }
 
