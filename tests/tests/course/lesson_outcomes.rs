@@ -17,10 +17,10 @@ fn the_given_up_stores_have_a_second_leader_whenever_they_run() {
     for (title, old_leader_count) in [
         ("Unsafe recovery removes two unreachable stores", 1),
         ("The network returns", 1),
-        ("Stop the removed stores", 0),
-        ("Somebody starts them again", 0),
+        ("Stop the two removed stores", 0),
+        ("Somebody starts the removed stores again", 0),
         ("Somebody erases the Tombstone records", 1),
-        ("Remove them for good", 0),
+        ("Wipe the removed stores", 0),
     ] {
         let step = run.next_step().expect("the lesson goes on");
         assert_eq!(run.scenario().steps[step].title.en, title);
