@@ -43,9 +43,11 @@ mod slow {
                 "Simulated only"
             ]
         );
-        for words in
-            ["<p>TiKV and PD 8.5.2</p>", "A TiKV store stood in for TiFlash.", "2 of 4 tried"]
-        {
+        for words in [
+            "<p>TiKV and PD 8.5.2</p>",
+            "The test used a TiKV store in place of TiFlash.",
+            "2 of 4 tried",
+        ] {
             assert!(story.contains(words), "{words}");
         }
         let limits = texts_after(story, "\"real-limits")[0];
@@ -75,7 +77,7 @@ mod slow {
         );
         assert_eq!(texts_after(story, "\"real-mark"), ["Simulated only"; 3]);
         assert!(texts_after(story, "\"real-limits")[0].contains("we have not reproduced its bug"));
-        assert!(story.contains("does not show that the fix is the reason"));
+        assert!(story.contains("does not prove that the fix works"));
         assert!(!story.contains("Bug reproduced") && !story.to_lowercase().contains("tried on"));
 
         let list = page("incidents/index.html");

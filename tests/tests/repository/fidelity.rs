@@ -81,8 +81,8 @@ fn own_cases() -> usize {
 
 /// The departures that FIDELITY.md names above its table, and not in the rows.
 const USUAL_DEPARTURES: [&str; 2] = [
-    "A TiKV store stood in for TiFlash.",
-    "Consecutive ALTER statements were applied as one change.",
+    "The test used a TiKV store in place of TiFlash.",
+    "The test combined consecutive ALTER statements into one change.",
 ];
 const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
 

@@ -38,7 +38,7 @@ mod tests {
 
     #[test]
     fn a_pull_request_is_labelled_as_the_fix() {
-        assert_eq!(issue_label("pd-10350", Lang::En).as_deref(), Some("Fix: pd#9919"));
+        assert_eq!(issue_label("pd-10350", Lang::En).as_deref(), Some("Fixed by pd#9919"));
         assert_eq!(issue_label("pd-5044", Lang::En).as_deref(), Some("pd#5044"));
     }
 }
