@@ -75,7 +75,7 @@ enum CliCommand {
     /// Run a scenario in every release and report which releases are affected
     #[command(after_help = help::examples(help::RELEASES))]
     Releases(releases::Options),
-    /// Try random failures, to find a difference between two releases or a way to harm one release
+    /// Try random failures, to find where two releases differ, or which failures harm a cluster
     #[command(after_help = help::search_epilog())]
     Search(search::Options),
     /// Check whether the TiFlash replicas of a table can be changed safely
@@ -86,7 +86,8 @@ enum CliCommand {
     #[command(after_help = help::diagnose_epilog())]
     Diagnose(diagnose::Options),
     /// Report what `unsafe remove-failed-stores` would do to a real cluster, and what the
-    /// alternatives are. Does not change the cluster
+    /// alternatives are. For a TiUP topology, report which failures it survives. Does not change
+    /// the cluster
     #[command(after_help = help::plan_epilog())]
     Plan(plan::Options),
     /// Save a real cluster's state from PD, for `diagnose` and `plan`. Does not change the cluster

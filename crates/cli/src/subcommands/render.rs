@@ -58,8 +58,8 @@ pub(crate) struct Options {
     /// command]
     #[arg(long, value_name = "TIME", value_parser = parse_time_or_ms)]
     from: Option<Millis>,
-    /// With mermaid: the Region whose messages to draw [default: the one that the last `look`
-    /// opens]
+    /// With mermaid: the Region whose messages to draw [default: the last Region that the
+    /// scenario shows in detail, with a `look` line]
     #[arg(long, value_name = "ID")]
     region: Option<u64>,
     /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
