@@ -84,10 +84,10 @@ script-unreachable = The command has failed, or you have declined. That is expec
 
 step-delete = Take the store offline, so that PD replaces its replicas now. PD may answer that the store has been removed or destroyed already. Never start the store again with its old data
 step-free-logged-disk = Free disk space on the machines that wrote these logs ({ $logs }). First delete rotated logs in the log directory, such as `tikv-*.log`. In the data directory, delete only `space_placeholder_file`, as a last resort. The numbered .log and .raftlog files there are data: never delete them
-step-make-room-or-undo = If a new placement policy or replica count has caused the copying, undo that change. Otherwise free space on these stores’ disks ({ $stores }), or enlarge them
-step-check-network = Check that these stores and the other stores can reach each other, in both directions: { $stores }. Run the command below on the machines of all other stores, and then test the way back
-step-check-leaders-links = Check that these stores and their Regions’ leaders can reach each other, in both directions: { $stores }. Run the command below on the machines of the leaders’ stores ({ $leaders }). Then test the way back, for example with `{ $back }`
-step-check-logged-links = On the machine that wrote { $log }, test the connection to { $stores }. Then test the way back
+step-make-room-or-undo = If a new placement policy or replica count has caused the copying, undo that change. Otherwise free space on the disks of the affected stores (IDs: { $stores }), or enlarge them
+step-check-network = Check the network between the affected stores (IDs: { $stores }) and all other stores. Run the command below on the machines of those other stores, and then test the opposite direction
+step-check-leaders-links = Check the network between the affected stores (IDs: { $stores }) and the stores that lead their Regions (IDs: { $leaders }). Run the command below on the machines of those leaders. Then test the opposite direction, for example with `{ $back }`
+step-check-logged-links = On the machine that wrote { $log }, test the connection to { $stores }. Then test the opposite direction
 step-save = Save the output of this command and diagnose it together with the other files
 step-delete-member = Delete the PD member that cannot be started. It still counts toward PD’s majority and keeps other members from joining
 step-delete-member-by-name = If the members that TiUP does not list are gone for good, check with `pd-ctl health` that they are still down, and delete each with `pd-ctl member delete name NAME`. This cannot be undone

@@ -33,7 +33,7 @@ fn page_and_ticket_give_no_harmful_advice() {
         ("after-pd-recover", "store.json tiflash_replica.txt", "REPLICA 0;", "even if every"),
         ("no-record", "store.json", "start them so that they register again: 1, 2", recover),
         ("healthy-tiflash", after, "Healthy. No fault", "REPLICA 0"),
-        ("dead-tiflash", after, "dead learners block", "Healthy"),
+        ("dead-tiflash", after, "dead TiFlash replicas", "Healthy"),
         ("last-replica-on-tiflash", "stores-jq.json", "to be TiFlash", "writes may be lost"),
         ("dead-offline-stores", "sql_store.txt", "tiup cluster start", available),
         ("dead-offline-stores", "stores-jq.json", "If they are dead, 4 Regions", "does it survive"),

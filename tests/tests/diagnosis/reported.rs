@@ -94,7 +94,7 @@ fn each_case_says_what_helps_and_nothing_that_misleads() {
         ("leftover-rule", "config/rule/tiflash/table-101-r", "scale-out"),
         ("stale-region", "raft region -r", "remove-failed-stores 1"),
         ("slow-voter", "scheduler add evict-leader-scheduler 3", "Do not run `unsafe"),
-        ("store-cut-off", "machines of the leaders’ stores (1, 2, 4, 5)", "Save both files again"),
+        ("store-cut-off", "lead their Regions (IDs: 1, 2, 4, 5)", "Save both files again"),
         ("lost-zone", "Degraded: zone z1 is down", "Degraded: a member"),
         ("failed-recovery", "Next", "stay Offline"),
         ("forced-scale-in", "remove-failed-stores 4,5", "cluster start CLUSTER_NAME"),

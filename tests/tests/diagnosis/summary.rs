@@ -436,7 +436,7 @@ fn routine_operators_are_left_out_during_an_outage() {
 fn voters_that_fall_behind_on_a_running_store_get_a_next_step() {
     let commands = "wait 6m; load all 10/s; cut 1 2,3,4,5; wait 4m";
     let screen = first_screen(&Situation::after(FIVE, commands).without_logs());
-    assert!(screen.contains("in both directions: 1"), "{screen}");
+    assert!(screen.contains("the affected stores (IDs: 1"), "{screen}");
     assert!(screen.contains("tikv-2 20160`.\n      nc -zv -w 5 tikv-1 20160"), "{screen}");
 }
 

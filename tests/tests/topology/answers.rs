@@ -158,7 +158,7 @@ fn the_loss_of_tiflash_does_not_hide_that_of_the_rows() {
     let tiflash = "tiflash_servers: [{ host: kv-a1.pay.example }]";
     assert_eq!(
         answer(&(three_zones(2) + tiflash)),
-        "If kv-a1 fails, some queries can no longer use TiFlash. \
+        "If kv-a1 fails, some or all queries can no longer use TiFlash. \
          TiKV and PD survive the loss of any one zone."
     );
     let two_zones = three_zones(2).replace("zone: c", "zone: b") + tiflash;

@@ -264,6 +264,9 @@ impl<'a> ReportPage<'a> {
                 }
                 { button("ticket", self.lang.text("plan-page-ticket")) }
                 <output></output>
+                if has_picture {
+                    <span>{ self.lang.text("topology-keep-names-means") }</span>
+                }
             </p>
         }
     }

@@ -88,6 +88,7 @@ pub(super) fn details(check: &TopologyCheck, lang: Lang) -> Html {
                 </button>
                 <output></output>
             </div>
+            <p class="aside">{ lang.text("topology-drill-means") }</p>
             { nodes::picture(&check.survival.nodes, lang) }
         </>
     }

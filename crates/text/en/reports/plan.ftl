@@ -3,7 +3,7 @@
 ## The plan's page
 
 report-cannot-know = NOT IN THESE FILES
-report-log-positions = The Raft log position of each replica, which `pd-ctl` does not show. These positions decide which of the latest writes a recovery loses
+report-log-positions = How far each replica has got in its Raft log (the log of replicated writes), which `pd-ctl` does not show. These positions decide which of the latest writes a recovery loses
 report-read = FOUND IN THE FILES
 report-read-stores = { $count ->
     [one] { $count } store
@@ -30,9 +30,9 @@ report-read-logs = { $count ->
     [one] Raft log positions of { $count } store
    *[other] Raft log positions of { $count } stores
 }
-report-next = The most useful addition would be the output of: { $command }
+report-next = To improve this report most, add the output of: { $command }
 report-problems = PROBLEMS
-report-bring-back-one = DO NOT RECOVER YET. One store is enough: from the list below, bring back a store that gives all affected Regions their majority again
+report-bring-back-one = DO NOT RECOVER YET. One store is enough: bring back a store that gives all affected Regions their majority again. The list shows how many Regions each store would restore
 report-bring-back-group = DO NOT RECOVER YET. Bring back one of these groups of stores, and every Region has its majority again
 report-alone = Regions that regain their majority if only this store comes back:
 report-bring-back-some = DO NOT RECOVER YET. Bring back as many of these stores as you can, starting at the top
@@ -78,13 +78,13 @@ report-tiflash-reset = need a reset
 report-tiflash-wait = need a reset and a wait
 report-tiflash-stuck = may not come back
 report-tiflash-rules = not simulated
-report-tiflash-reset-means = need a reset: the TiFlash replicas come back after you set the table’s TiFlash replica count to 0, and then restore the count
-report-tiflash-wait-means = need a reset and a wait: in the worst case, the TiFlash replicas come back only after three steps. Set the table’s TiFlash replica count to 0, wait until no Region of the table has a learner on a TiFlash store, and then restore the count
-report-tiflash-stuck-means = may not come back: depending on the replicas’ Raft logs, even resetting the TiFlash replica count may not bring the replicas back
-report-tiflash-depends = Which repair is needed depends on the Raft log of { $stores }. The worst case happens if that log is ahead of all running TiKV stores. To find out, add the output of `{ $command }`, and the same output for each running TiKV store
+report-tiflash-reset-means = “need a reset” means that the TiFlash replicas come back after you set the table’s TiFlash replica count to 0, and then restore the count
+report-tiflash-wait-means = “need a reset and a wait” means that, in the worst case, you have to rebuild the table’s TiFlash replicas. Set the table’s TiFlash replica count to 0, wait until no Region of the table has a learner (a non-voting replica) on a TiFlash store, and then restore the count
+report-tiflash-stuck-means = “may not come back” means that, depending on the replicas’ Raft logs, even resetting the TiFlash replica count may not bring the replicas back
+report-tiflash-depends = Which repair the TiFlash replicas need depends on the Raft log (the log of replicated writes) of { $stores }. The worst case happens if that log has newer writes than all running TiKV stores. To find out, add the output of `{ $command }`, and the same output for each running TiKV store
 report-tiflash-assumed = The simulation does not cover the TiFlash replicas of these tables: { $tables }. In the worst case, as on 8.5.2 (tikv#18440), the replicas come back only after a reset. After a recovery, set each table’s TiFlash replica count to 0, wait until no Region of the table has a learner on a TiFlash store, and then restore the count
 report-tiflash-add-numbers = These files do not say how many TiFlash replicas each table had. To get the commands with the right numbers, add the output of this query: SELECT * FROM information_schema.tiflash_replica
-report-tiflash-rules-means = not simulated: these tables have placement rules of their own, which decide whether the replicas come back
+report-tiflash-rules-means = “not simulated” marks tables that have placement rules of their own, which decide whether the replicas come back
 report-tiflash-add-rules = A table’s own placement rules can keep its TiFlash replicas from coming back. To include such rules in the plan, add the output of `pd-ctl config placement-rules show`
 report-finishes = Simulated on TiKV { $release }: the recovery finishes after { $seconds } s
 report-may-fail = Simulated on TiKV { $release }: the recovery may fail or finish, depending on the replicas’ Raft logs
@@ -99,14 +99,14 @@ report-tiflash-left = { $left ->
     [0] No TiFlash store is left
     [one] One TiFlash store is left
    *[other] { $left } TiFlash stores are left
-}. These tables ask for more TiFlash replicas than there are stores: { $tables }
+}. These tables ask for more TiFlash replicas than there are TiFlash stores: { $tables }
 report-afterwards = After a recovery
 report-check = PD names these tables as affected: { $tables }. Run `ADMIN CHECK TABLE` on each, to check that its rows match its indexes
 report-check-all = Run `ADMIN CHECK TABLE` on each affected table, to check that its rows match its indexes
-report-remove-tombstone = Run `store remove-tombstone` only when all of this is true: the lost nodes and their data are gone, `pd-ctl region` covers all keys, every Region has a leader, and no Region lists a Tombstone store. After a recovery, PD’s Region counts can be too low, so the command can also erase the records of stores that Regions still list
-report-restart = If keys become unavailable after PD restarts or changes its leader, diagnose again with the logs of this recovery. An outdated Region in PD may be hiding a recovered Region. To repair that, you write down the versions of all outdated Regions, delete them from PD, and split the recovered Region until it reaches those versions. Without the splits, the fault can return
-report-delete-from-storage = In PD 7.3 and later, this command deletes such a Region
-report-delete-from-cache = Before 7.3, PD can delete such a Region only from its cache
+report-remove-tombstone = `pd-ctl store remove-tombstone` erases PD’s records of removed (Tombstone) stores. Do not run it until the lost nodes and their data are gone. Also check first that `pd-ctl region` covers all keys, every Region has a leader, and no Region lists a Tombstone store. PD’s own check is not enough: after a recovery, its Region counts can be too low, so it can erase the records of stores that Regions still list
+report-restart = If keys become unavailable after PD restarts or changes its leader, diagnose again with the logs of this recovery. PD may have loaded an outdated Region that hides a recovered Region. That happens if the outdated Region has the higher version, a counter that rises with each split. To repair it, write down the versions of all outdated Regions and delete those Regions from PD. Then split the recovered Region until its version is as high as theirs. Without the splits, the fault can return
+report-delete-from-storage = In PD 7.3 and later, this command deletes an outdated Region from PD
+report-delete-from-cache = Before 7.3, PD can delete an outdated Region only from its cache
 report-commands = COMMANDS
 report-commands-if-lost = COMMANDS, ONLY IF THE DATA OF THE FAILED STORES IS LOST FOR GOOD
 report-no-loss = EVERY REGION HAS ITS MAJORITY. Do not run `unsafe remove-failed-stores`
@@ -191,7 +191,7 @@ plan-no-roles = { $count ->
     [one] One Region lists its stores, but not which of them vote. Peers that are not on TiFlash are assumed to be voters
    *[other] { $count } Regions list their stores, but not which of them vote. Peers that are not on TiFlash are assumed to be voters
 }
-plan-unknown-stores = Regions have replicas on stores that are not in the list of stores: { $stores }. This report counts those stores as dead. Either they are Tombstone, which `pd-ctl store` leaves out, or their records were erased, for example by `pd-recover`
+plan-unknown-stores = Regions have replicas on stores that are not in the list of stores: { $stores }. This report counts those stores as dead. Either they were removed (`pd-ctl store` leaves out such Tombstone stores), or PD’s records of them were erased, for example by `pd-recover`
 plan-erased-stores = Regions have replicas on stores that PD has no record of: { $stores }. This report counts those stores as dead. Either `pd-recover` erased their records, or they were Tombstone and have been removed
 plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut off or filtered. Use the whole output of `pd-ctl store`
 plan-unknown-engines = These stores were given without their labels and have only learners: { $stores }. They are assumed to be TiFlash stores, whose replicas cannot restore a Region’s data
@@ -209,7 +209,7 @@ plan-outdated = { $count ->
    *[other] { $count } outdated Regions are left out, since newer Regions have their keys: { $regions }
 }
 plan-masked = Addresses, names and keys are masked. Replace `HOST_OF_STORE_4` with the host of store 4, and `db.table_45` with the name of table 45. IDs, releases and the names of labels are real
-plan-start-again = If TiUP has deployed the cluster, the commands below start the stores again. `tiup cluster list` shows `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. You can also run `systemctl start tikv-20160` on the store’s machine, with the store’s port in place of 20160. If only the machine is broken, move its disks and its address to another machine
+plan-start-again = The start commands are for a cluster that TiUP has deployed. `tiup cluster list` shows the name to use for `CLUSTER_NAME`, and `tiup cluster display CLUSTER_NAME` shows the addresses. Instead of TiUP, you can run `systemctl start tikv-20160` on the store’s machine, with the store’s port in place of 20160. If a machine is broken but its disks are intact, move the disks and the address to another machine
 plan-which-store = { $file }: tikv-ctl does not print which store this is. It may be any of { $stores }. Put the store’s ID into the file’s name, such as store-4.json
 plan-short-dump = The Raft log positions of store { $store } cover only { $read } of its { $count } Regions. From 6.5 on, tikv-ctl prints at most 16 unless you add `--limit 0`
 plan-not-used = { $count ->
@@ -259,7 +259,7 @@ plan-page-private = Nothing leaves this page. The files are read in your browser
 plan-page-working = Reading …
 plan-page-copied = Copied
 plan-page-no-live = The lab cannot show this cluster: it needs a TiKV store, and Regions with their ranges.
-plan-page-next = The most useful addition would be the output of `{ $command }`
+plan-page-next = To improve this report most, add the output of `{ $command }`
 plan-page-add-names = Add table names
 plan-page-how-to-add-names = Drop the output of this command here: `{ $command }`
 plan-page-add-logs = Add Raft log positions
@@ -292,7 +292,7 @@ plan-page-see-recovery = If the failed stores’ data is lost for good, follow t
 plan-page-incident = Read the story of { $incident }
 plan-page-shell = shell
 plan-page-try = Try it
-plan-page-try-means = in a simulation of this cluster
+plan-page-try-means = Run this repair in a simulation:
 plan-page-copy-step = Copy step { $number }
 plan-page-one-of = Any one of these steps is enough
 plan-page-lost = { $count ->
@@ -348,8 +348,8 @@ plan-page-regions-hit = { $count ->
 plan-page-definition-lost = cannot be read: its definition is lost
 plan-page-tiflash-empty = empty
 plan-page-tables-hit-at-least = at least { $count } tables affected
-plan-page-column-writes = data
-plan-page-column-tiflash = TiFlash, { $release }
+plan-page-column-writes = Data after a recovery
+plan-page-column-tiflash = TiFlash replicas in { $release }
 plan-page-writes-safe = safe
 plan-page-writes-may-be-lost = last writes may be lost
 plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
@@ -392,7 +392,7 @@ live-recover = Run unsafe recovery
 
 ask-heading = Questions before a recovery
 ask-other-tools = Can I use `tikv-ctl` or `store delete` instead?
-answer-other-tools = Only as a last resort. `tikv-ctl unsafe-recover` edits each stopped store separately and can leave them with different lists of members. Use it before 6.1, or if the online recovery fails and you cannot upgrade (tikv#18197). `tikv-ctl tombstone` only deletes replicas. `store delete` never finishes, because PD cannot move a Region without a leader.
+answer-other-tools = Only as a last resort. `tikv-ctl unsafe-recover` edits each stopped store separately and can leave them with different lists of members. Use it on releases before 6.1, or if PD’s own unsafe recovery fails and you cannot upgrade (tikv#18197). `tikv-ctl tombstone` only deletes replicas. `store delete` never finishes, because PD cannot move a Region without a leader.
 ask-living-stores = Can unsafe recovery remove a store that is still running?
 answer-living-stores = Yes. PD refuses only a store that is Up. It accepts a store that it has not heard from for 20 seconds, even if only the network failed. It also accepts an Offline store that is running and connected. `--auto-detect` removes every store without a record in PD. So after `pd-recover`, first start each working store that no earlier recovery has removed.
 ask-fewer-stores = Do I lose less data if I list fewer stores as failed?

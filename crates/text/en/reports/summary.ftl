@@ -46,23 +46,23 @@ summary-silent = { $count ->
 }
 summary-at-least = at least { $time }
 summary-lost-majority = { $count ->
-    [one] { $silence }, so this Region has no majority
-   *[other] { $silence }, so these Regions have no majority
+    [one] { $silence }, so one Region has no majority
+   *[other] { $silence }, so { $count } Regions have no majority
 }
 summary-more-evidence = `--full` shows more evidence
 summary-concerns = This affects { $subjects }
 summary-regions-of = { $regions } of { $tables }
 summary-with = { $data }, on { $stores }
-summary-consequences = This also causes: { $findings }
+summary-consequences = Other findings with the same cause: { $findings }
 summary-alike = The same is true of { $stores }
 summary-also-down = { $count ->
     [one] { $stores } does not report to PD either
    *[other] { $stores } do not report to PD either
 }
 summary-may-serve = The stores without heartbeats may still be serving requests if they have merely lost their connection to PD
-summary-unnamed-tables = Before an unsafe recovery, add the table names to these files. `--full` shows how
+summary-unnamed-tables = Before an unsafe recovery, give RegionScope the names of your tables too. `--full` prints the SQL queries that list them
 summary-cure = { $purpose } (`{ $flag }`)
-summary-cure-if = { $condition }: `{ $flag }`
+summary-cure-if = { $condition }, follow the steps printed by `{ $flag }`
 summary-cure-for = For [{ $code }]: { $purpose } (`{ $flag }`)
 summary-later-cure = If the problem persists: { $purpose } (`{ $flag }`)
 summary-other-cure = Or instead: { $purpose } (`{ $flag }`)
@@ -92,8 +92,8 @@ decide-recover-again = run the recovery again and list every failed store in the
 next-gated-steps = `{ $flag }` prints the steps of this repair, with their checks.
 next-also = Also: { $note }
 next-then = Then: { $note }
-next-all-steps = To see all steps, add `{ $flag }`
-next-more-steps = That alone is not enough. Follow all steps. To see them, add `{ $flag }`
+next-all-steps = To print all steps, diagnose again with `{ $flag }`
+next-more-steps = That alone is not enough. Follow all steps. To print them, diagnose again with `{ $flag }`
 
 ## The last lines
 
@@ -102,7 +102,7 @@ summary-minor = Also found: { $findings }
 summary-unchecked = Not checked: { $subjects }
 summary-needed = { $subject } (needed for a verdict)
 summary-full = `--full` prints the evidence.
-summary-full-and-missing = `--full` prints the evidence and the commands that collect the missing output.
+summary-full-and-missing = `--full` prints the evidence, and how to collect what was not checked.
 short-subject-stores = stores
 short-subject-regions = Regions
 short-subject-tiflash = TiFlash replicas

@@ -12,7 +12,7 @@ survival-then-regions = { $count ->
 survival-then-pd = PD stops, and so do all transactions
 survival-then-tso = no timestamp (TSO) server is left, and all transactions stop
 survival-then-tidb = no TiDB server is left to run SQL
-survival-then-tiflash = some queries can no longer use TiFlash
+survival-then-tiflash = some or all queries can no longer use TiFlash
 survival-cluster-survives = The cluster survives the loss of any one { $kind }.
 survival-some-survive = { $components } { $count ->
     [one] survives
@@ -82,10 +82,10 @@ survival-try-flags = To try these settings, add `{ $flags }`
 survival-legend = Each column is about one component. SQL works only if TiKV, PD and TiDB all work. Unavailable rows come back when the failed nodes do, if their disks are intact
 survival-label-ignored = PD ignores the label `{ $label }`, because it is not in `location-labels`. So PD may put several replicas of a Region into one { $kind }
 survival-pods = The stores run in Pods, and several Pods can share a machine. A store's machine is known only from its label `host` or `kubernetes.io/hostname`
-survival-how-to-place = A PD or TiDB node is assumed to have the same labels as the stores on its machine. If its machine has no store, add `labels` to the node’s `config` in the topology
+survival-how-to-place = A PD or TiDB node is assumed to be in the same location (such as a zone) as the TiKV or TiFlash nodes on its machine. If the machine has none, set the location with `labels` in the node’s `config` in the topology
 survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
-survival-pd-assumed = The files do not show whether the members of PD are running. The table assumes that they are
-survival-not-played = The playground has no TiDB or TSO servers, so it cannot simulate their failure
+survival-pd-assumed = The files do not show whether the members of PD are running. These results assume that they are
+survival-not-played = The playground has no TiDB servers or separate timestamp (TSO) servers, so it cannot simulate their failure
 survival-refused-stores = PD refuses these stores, because `strictly-match-label` is on and their labels are not exactly the `location-labels`: { $stores }
 survival-dr-pause = DR Auto-Sync is on, so each write needs a replica in { $label } { $dr }. If a Region loses all its replicas there, its writes stop until `wait-store-timeout` ({ $timeout }) has passed
 survival-dr-needs-rules = DR Auto-Sync is on, so a failure can stop writes until `wait-store-timeout` ({ $timeout }) has passed. Writes can stop for longer if a Region's replicas differ from `primary-replicas` and `dr-replicas`, or if the primary site does not hold a majority of the voters. This topology does not rule that out
@@ -104,10 +104,10 @@ survival-unjudged-summary-with = Not checked: placement rules, full disks, and {
     [one] one setting or section
    *[other] { $count } settings or sections
 } of this file
-survival-unjudged-rules = Placement rules and placement policies. A topology file does not include them, and they can make PD place replicas differently than this table assumes
+survival-unjudged-rules = Placement rules and placement policies. A topology file does not include them, and they can make PD place replicas differently than the results above assume
 survival-unjudged-disks = Full disks. If the stores in one location are full, PD may put several replicas of a Region into another location
 survival-unjudged-doubt = { $setting }. This setting may change where replicas go or whether writes commit. Each answer that it could make worse is shown as “Not known”
-survival-unjudged-harmless = Settings for leaders, timing, balance and disk space, which do not affect the table: { $settings }
+survival-unjudged-harmless = Settings that do not change the results above: { $settings }
 survival-unjudged-sections = Other sections of the file: { $sections }
 survival-setting = `{ $name }` (line { $line })
 

@@ -34,23 +34,23 @@ summary-silent = { $count ->
 }
 summary-at-least = 至少 { $time }
 summary-lost-majority = { $count ->
-    [one] { $silence }，因此该 Region 失去了多数派
-   *[other] { $silence }，因此这些 Region 失去了多数派
+    [one] { $silence }，因此 1 个 Region 失去了多数派
+   *[other] { $silence }，因此 { $count } 个 Region 失去了多数派
 }
 summary-more-evidence = `--full` 会显示更多依据
 summary-concerns = 涉及范围：{ $subjects }
 summary-regions-of = { $tables } 的 { $regions }
 summary-with = { $data }，位于 { $stores }
-summary-consequences = 由此引起：{ $findings }
+summary-consequences = 原因相同的其他诊断项：{ $findings }
 summary-alike = { $stores } 的情况与此类似
 summary-also-down = { $count ->
     [one] { $stores } 也没有向 PD 上报心跳
    *[other] { $stores } 也都没有向 PD 上报心跳
 }
 summary-may-serve = 没有心跳的 store 可能只是连不上 PD，仍在运行并提供服务
-summary-unnamed-tables = 执行恢复之前，请按 `--full` 中的说明补充表名
+summary-unnamed-tables = 执行恢复之前，请把表名也提供给 RegionScope。`--full` 会给出查询表名的 SQL
 summary-cure = { $purpose }（`{ $flag }`）
-summary-cure-if = { $condition }：`{ $flag }`
+summary-cure-if = { $condition }，才执行 `{ $flag }` 输出的步骤
 summary-cure-for = 针对 [{ $code }]：{ $purpose }（`{ $flag }`）
 summary-later-cure = 如果问题持续：{ $purpose }（`{ $flag }`）
 summary-other-cure = 或者：{ $purpose }（`{ $flag }`）
@@ -80,8 +80,8 @@ decide-recover-again = 重新执行恢复，并指定所有故障 store
 next-gated-steps = `{ $flag }` 会输出处理步骤及其前置检查。
 next-also = 同时：{ $note }
 next-then = 然后：{ $note }
-next-all-steps = 全部步骤：`{ $flag }`
-next-more-steps = 只做这些还不够，请完成全部步骤：`{ $flag }`
+next-all-steps = 如需全部步骤，请加上 `{ $flag }` 再次诊断
+next-more-steps = 只做这些还不够，请完成全部步骤。加上 `{ $flag }` 再次诊断即可看到
 
 ## 结尾
 

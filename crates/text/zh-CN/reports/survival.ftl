@@ -9,7 +9,7 @@ survival-then-regions = { $count } 个 Region 将不可用
 survival-then-pd = PD 将停止服务，所有事务随之中断
 survival-then-tso = 将没有 TSO 可用，所有事务随之中断
 survival-then-tidb = 将没有 TiDB 可以执行 SQL
-survival-then-tiflash = 部分查询将无法使用 TiFlash
+survival-then-tiflash = 部分或全部查询将无法使用 TiFlash
 survival-cluster-survives = 任一{ $kind }发生故障，集群都能承受。
 survival-some-survive = 任一{ $kind }发生故障，{ $components } { $count ->
     [one] 能
@@ -76,7 +76,7 @@ survival-pods = store 运行在 Pod 中，多个 Pod 可能位于同一台机器
 survival-how-to-place = PD 或 TiDB 节点的位置取自同一台机器上的 store。如果它独占一台机器，请在拓扑中该节点的 `config` 里设置 `labels`
 survival-no-members = 文件没有列出 PD 的全部成员。请添加 `pd-ctl health` 的输出
 survival-pd-assumed = 文件没有说明 PD 成员是否在运行，表中假定它们都在运行
-survival-not-played = 沙盒中没有 TiDB 和 TSO 节点，因此不会演示它们的故障
+survival-not-played = 沙盒中没有 TiDB 节点和独立的时间戳（TSO）节点，因此不会演示它们的故障
 survival-refused-stores = 已开启 `strictly-match-label`，而以下 store 的标签与 `location-labels` 不完全一致，PD 会拒绝它们：{ $stores }
 survival-dr-pause = 已开启 DR Auto-Sync，每次写入都需要 { $label } { $dr } 中的一个副本。如果某个 Region 在那里的副本全部丢失，它的写入会中断，直到超过 `wait-store-timeout`（{ $timeout }）
 survival-dr-needs-rules = 已开启 DR Auto-Sync，故障可能中断写入，直到超过 `wait-store-timeout`（{ $timeout }）。如果 Region 的副本分布与 `primary-replicas` 和 `dr-replicas` 不符，或主中心不占多数，写入可能中断更久。该拓扑无法排除这种情况
@@ -92,7 +92,7 @@ survival-unjudged-summary-with = 未评估：放置规则、磁盘写满，以�
 survival-unjudged-rules = 放置规则和放置策略。拓扑中没有它们，而它们可以把副本放到与表中假定不同的位置
 survival-unjudged-disks = 磁盘写满。如果某处的 store 空间不足，PD 可能把副本放得更集中
 survival-unjudged-doubt = { $setting }。该配置可能影响副本的位置或写入能否提交，因此可能受它影响的单元格显示为“未知”
-survival-unjudged-harmless = 有关 leader、时间、均衡和磁盘空间的配置，它们不改变任何单元格：{ $settings }
+survival-unjudged-harmless = 不影响以上结论的配置：{ $settings }
 survival-unjudged-sections = 文件中的其他小节：{ $sections }
 survival-setting = `{ $name }`（第 { $line } 行）
 
