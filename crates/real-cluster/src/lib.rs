@@ -177,6 +177,9 @@ fn run_file(
     if setup.names_hosts {
         let name = report.snapshot.cluster_name.clone();
         scenario.cluster_name = name.filter(|name| commands::is_plain_name(name));
+        let node_ids = report.snapshot.topology.nodes.keys();
+        let hosts = node_ids.map(|id| sim::location::host_and_port(id).0);
+        scenario.other_hosts = names::other_hosts(&setup, hosts);
     }
     scenario.setup = setup;
 

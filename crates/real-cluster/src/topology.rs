@@ -10,6 +10,7 @@ use sim::{PdMemberId, Setup};
 use text::{Lang, text};
 
 use crate::failure::failure_lines;
+use crate::names::other_hosts;
 use crate::sample::Sample;
 use crate::{indented, language_tag};
 
@@ -20,6 +21,8 @@ pub fn topology_scenario(check: &TopologyCheck, to_try: Option<&Failure>) -> Str
     let mut scenario = Scenario::parse(TOPOLOGY, &outline).expect("all names have been checked");
     scenario.versions.extend(check.version);
     add_nodes(&mut scenario.setup, check);
+    scenario.other_hosts =
+        other_hosts(&scenario.setup, check.topology.hosts.iter().map(String::as_str));
     sample.place_regions(&mut scenario.setup);
     scenario.to_string()
 }

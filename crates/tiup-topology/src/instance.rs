@@ -83,10 +83,7 @@ impl<'a> InstanceReader<'a> {
 
     fn read_host(&mut self, node: &Node, if_invalid: ErrorCause) -> Result<String, TopologyError> {
         let host = node.text().unwrap_or_default();
-        let has_valid_chars = host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.:".contains(c));
-        // An IPv6 address has several colons. With one, a port was written into the host.
-        let has_port = host.matches(':').count() == 1;
-        if host.is_empty() || host.starts_with('-') || !has_valid_chars || has_port {
+        if !is_host(host) {
             return Err(if_invalid.at(node));
         }
         if host.len() > MAX_NAME_CHARS {
@@ -104,4 +101,12 @@ fn read_port(parent: &Node, key: &'static str, default: u16) -> Result<u16, Topo
     let port = port.ok_or_else(|| ErrorCause::BadPort(key).at(node))?;
     // TiUP takes 0 for the default.
     Ok(if port == 0 { default } else { port })
+}
+
+/// Whether `text` is a host's name or an IP address, without a port.
+pub(crate) fn is_host(text: &str) -> bool {
+    let has_valid_chars = text.chars().all(|c| c.is_ascii_alphanumeric() || "-_.:".contains(c));
+    // An IPv6 address has several colons. With one, a port was written into the host.
+    let has_port = text.matches(':').count() == 1;
+    !text.is_empty() && !text.starts_with('-') && has_valid_chars && !has_port
 }

@@ -19,7 +19,7 @@ pub mod yaml;
 
 use sim::location::Labels;
 use sim::placement::Rule;
-use sim::sorted::SortedMap;
+use sim::sorted::{SortedMap, SortedSet};
 use sim::store::{Engine, StoreMeta};
 
 pub use error::{ErrorCause, TopologyError};
@@ -64,6 +64,8 @@ pub struct Topology {
     /// The name of a node's machine by the node's address, if that is not the address's host.
     /// Nodes on several hosts are on one machine if they share a `manage_host` and its SSH port.
     pub machines: SortedMap<String, String>,
+    /// Each `host` and `manage_host` in the file, also in the sections that are not judged.
+    pub hosts: SortedSet<String>,
     pub max_replicas: u64,
     pub location_labels: Vec<String>,
     /// Empty if there is none.
@@ -116,8 +118,12 @@ impl TopologyFile {
     pub fn has_same_content(&self, other: &TopologyFile) -> bool {
         let without_lines = |file: &TopologyFile| {
             let mut content = file.content.clone();
-            for setting in content.iter_mut().flat_map(|topology| &mut topology.settings) {
-                setting.line = 0;
+            if let Ok(topology) = &mut content {
+                // The hosts of unjudged sections, such as Grafana's, make no other cluster.
+                topology.hosts = SortedSet::new();
+                for setting in &mut topology.settings {
+                    setting.line = 0;
+                }
             }
             content
         };

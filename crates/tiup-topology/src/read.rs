@@ -8,15 +8,15 @@ use sim::store::{Engine, StoreMeta};
 
 use crate::config::MergedConfig;
 use crate::error::{ErrorCause, TopologyError};
-use crate::instance::{Instance, InstanceReader};
+use crate::instance::{Instance, InstanceReader, is_host};
 use crate::label_check::{LabelRefusal, check_tikv_labels};
 use crate::machines::shared_machines;
 use crate::replication::{LOCATION_LABELS_KEY, Replication};
 use crate::schema::{self, COMPONENTS, Section};
 use crate::settings::{self, Component, ComponentConfigs};
 use crate::surroundings::{is_operator_manifest, without_surroundings};
-use crate::yaml::{self, Node};
-use crate::{MAX_FILE_BYTES, MAX_STORES, Server, Setting, Topology};
+use crate::yaml::{self, Node, Value};
+use crate::{MAX_FILE_BYTES, MAX_NAME_CHARS, MAX_STORES, Server, Setting, Topology};
 
 /// The top-level keys that every topology is judged by.
 const JUDGED_SECTIONS: [&str; 6] = [
@@ -88,6 +88,7 @@ impl Topology {
             tidb_servers: tidb.servers()?,
             tso_servers: if needs_tso_servers { Some(tso.servers()?) } else { None },
             machines: shared_machines(&nodes.collect::<Vec<_>>()),
+            hosts: all_hosts(groups.root),
             settings: groups.settings(&location_labels)?,
             label_refusals: groups.label_refusals(&location_labels),
             max_replicas,
@@ -264,6 +265,25 @@ fn check_addresses<'a>(
         }
     }
     Ok(())
+}
+
+/// The valid hosts of all nodes. A mistake in an unjudged section does not refuse the file.
+fn all_hosts(root: &Node) -> SortedSet<String> {
+    let mut hosts = SortedSet::new();
+    for (_, section) in root.entries() {
+        let Value::List(nodes) = &section.value else { continue };
+        for node in nodes {
+            for key in ["host", "manage_host"] {
+                if let Some(host) = node.get(key).and_then(Node::text)
+                    && is_host(host)
+                    && host.len() <= MAX_NAME_CHARS
+                {
+                    hosts.insert(host.to_owned());
+                }
+            }
+        }
+    }
+    hosts
 }
 
 fn unjudged_sections(root: &Node, judges_tso_servers: bool) -> Vec<String> {

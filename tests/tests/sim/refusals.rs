@@ -402,8 +402,8 @@ fn a_scenario_file_that_cannot_be_read_says_where() {
         printed("seed 7", "sede 7"),
         "tiny.scn:6:1: expected `scenario`, `title`, `opening`, `layout`, \
          `seed`, `end`, `releases`, `max-replicas`, `location-labels`, `cores`, \
-         `raft-log-gc-count-limit`, `cluster-name`, `names`, `pd-members`, `pd`, `store`, \
-         `table`, `sample`, `region` or `step`, but found `sede`"
+         `raft-log-gc-count-limit`, `cluster-name`, `other-host`, `names`, `pd-members`, `pd`, \
+         `store`, `table`, `sample`, `region` or `step`, but found `sede`"
     );
 }
 

@@ -125,6 +125,16 @@ fn tso_servers_count_only_if_pd_gives_out_no_timestamps() {
 }
 
 #[test]
+fn a_scenario_lists_the_hosts_that_it_does_not_simulate() {
+    let file = "pd_servers: [{ host: meta }]\n\
+        tikv_servers: [{ host: kv1, manage_host: door }, { host: kv2 }, { host: kv3 }]\n\
+        tidb_servers: [{ host: sql-finch }, { host: kv1 }]\ncdc_servers: [{ host: feed }]\n\
+        monitoring_servers: [{ host: watch }]";
+    let scenario = super::scenario(&super::check(file), None);
+    assert_eq!(scenario.other_hosts, ["door", "feed", "sql-finch", "watch"]);
+}
+
+#[test]
 fn sections_with_unread_content_are_named() {
     let topology = parse(&format!(
         "{NODES}global: {{ user: tidb }}\ncdc_servers: [{{ host: c }}]\ntiproxy_servers: []\n\

@@ -100,6 +100,7 @@ impl Dial {
             seed: story.seed,
             end: story.end,
             cluster_name: parsed.cluster_name,
+            other_hosts: parsed.other_hosts,
             steps: steps.map(plain_step).collect(),
             ..Scenario::from_setup(&id, parsed.setup, story.releases)
         }

@@ -105,6 +105,9 @@ pub struct Scenario {
     pub layout: StoryLayout,
     /// The cluster's name in TiUP: that of the `cluster-name` line, or else of the first command.
     pub cluster_name: Option<String>,
+    /// The hosts of a user's cluster that are not simulated, such as those of TiDB. They are only
+    /// listed so that the renaming finds them in the author's texts.
+    pub other_hosts: Vec<String>,
     /// The patch releases on the `releases` line for which others stand, such as 7.5.6.
     pub versions: Vec<Version>,
     /// Release names in the file that the simulator does not know, each with its line number.
@@ -146,6 +149,7 @@ impl Scenario {
             input_mode: InputMode::default(),
             layout: StoryLayout::default(),
             cluster_name: None,
+            other_hosts: Vec::new(),
             versions: Vec::new(),
             unknown_releases: Vec::new(),
             setup,
@@ -237,6 +241,7 @@ impl Scenario {
             opening: Text::default(),
             minutes: None,
             cluster_name: None,
+            other_hosts: Vec::new(),
             versions: Vec::new(),
             unknown_releases: Vec::new(),
             input_mode: InputMode::default(),

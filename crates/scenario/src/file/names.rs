@@ -6,15 +6,18 @@ use super::Scenario;
 /// The keyword of the line that names the cluster.
 pub(super) const CLUSTER_NAME: &str = "cluster-name";
 
+/// The keyword of a line that names a host which is not simulated.
+pub(super) const OTHER_HOST: &str = "other-host";
+
 /// The option of a `pd` line that names the member.
 pub(super) const MEMBER_NAME: &str = "name";
 
-/// Whether the text of a file names its cluster or a member of PD in its header.
+/// Whether the text of a file names its cluster, a member of PD or another host in its header.
 pub(crate) fn gives_names(text: &str) -> bool {
     text.lines().any(|line| {
         let mut words = line.split_whitespace();
         match words.next() {
-            Some(CLUSTER_NAME) => true,
+            Some(CLUSTER_NAME | OTHER_HOST) => true,
             // The list of members comes first.
             Some("pd") => has_name_option(words.skip(1)),
             Some(_) | None => false,

@@ -10,7 +10,7 @@ use sim::{Millis, Release, Version};
 
 use super::cluster::SetupParser;
 use super::dial::CheckedValues;
-use super::names::CLUSTER_NAME;
+use super::names::{CLUSTER_NAME, OTHER_HOST};
 use super::releases::{EXPECT_RELEASE, Releases};
 use super::story::{self, IncidentCause, SceneSpec, StoryLayout};
 use super::{
@@ -114,6 +114,7 @@ struct ScenarioParser {
     end: Option<Millis>,
     minutes: Option<u64>,
     cluster_name: Option<String>,
+    other_hosts: Vec<String>,
     versions: Vec<Version>,
     unknown_releases: Vec<(usize, String)>,
     input: Option<InputMode>,
@@ -341,6 +342,10 @@ impl ScenarioParser {
             "layout" => self.layout.replace(StoryLayout::parse(&mut words)?).is_none(),
             "releases" => self.releases.replace(Releases::parse(&mut words)?).is_none(),
             CLUSTER_NAME => self.cluster_name.replace(parse_cluster_name(&mut words)?).is_none(),
+            OTHER_HOST => {
+                self.other_hosts.push(words.next_word("expect-other-host")?.text.to_owned());
+                return words.expect_end();
+            }
             // The cluster's parser checks for duplicates and for the end of the line itself.
             "max-replicas" => return self.cluster.parse_max_replicas(keyword, words),
             "cores" => return self.cluster.parse_cores(keyword, words),
@@ -406,6 +411,7 @@ impl ScenarioParser {
             variant: 0,
             minutes: self.minutes,
             cluster_name: self.cluster_name,
+            other_hosts: self.other_hosts,
             versions: self.versions,
             unknown_releases: self.unknown_releases,
             input_mode: self.input.unwrap_or_default(),

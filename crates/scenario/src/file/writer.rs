@@ -9,7 +9,7 @@ use sim::setup::{RegionSetup, StoreSetup, TableSetup};
 use sim::store::{Engine, StoreState};
 use sim::{Setup, StoreId, TableId};
 
-use super::names::{CLUSTER_NAME, MEMBER_NAME};
+use super::names::{CLUSTER_NAME, MEMBER_NAME, OTHER_HOST};
 use super::{InputMode, Scenario, StatedHealth, Step, StepRole, StoryLayout, lesson};
 use crate::bilingual::Text;
 use commands::words::{List, Span};
@@ -42,6 +42,9 @@ impl fmt::Display for Scenario {
             && !has_name_in_commands(self)
         {
             writeln!(f, "{CLUSTER_NAME} {name}")?;
+        }
+        for host in &self.other_hosts {
+            writeln!(f, "{OTHER_HOST} {host}")?;
         }
         write_setup(f, &self.setup)?;
 

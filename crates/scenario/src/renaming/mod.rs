@@ -120,6 +120,9 @@ fn rename(scenario: &mut Scenario, requests: &mut [&mut Request]) {
         }
     }
 
+    // The list of other hosts only served to find their names.
+    scenario.other_hosts.clear();
+
     // A dial holds the text of the whole file, with its names. Readers lose nothing with it: only
     // `figure` shows a dial, and that reads the editor's file.
     scenario.dial = None;

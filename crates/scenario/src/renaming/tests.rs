@@ -131,6 +131,14 @@ fn a_text_loses_the_owner_of_the_domain_and_an_address_without_its_brackets() {
 }
 
 #[test]
+fn a_text_loses_a_host_that_is_not_simulated() {
+    let lines = "other-host sql-finch.acme.internal\nstep\ntext en sql-finch waits.\n wait 1s";
+    let scenario = renamed(lines);
+    assert_eq!(scenario.steps[0].text.en, "node-1 waits.");
+    assert!(!scenario.to_string().contains("other-host"));
+}
+
+#[test]
 fn an_id_is_replaced_if_it_or_the_title_has_a_name() {
     assert_eq!(renamed("title en An outage").id, "outage");
     assert_eq!(renamed("title en The outage of pay-prod").id, "story");

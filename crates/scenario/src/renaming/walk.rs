@@ -38,6 +38,7 @@ impl NameWalk<'_> {
             title,
             opening,
             cluster_name,
+            other_hosts,
             setup,
             steps,
             causes,
@@ -59,6 +60,7 @@ impl NameWalk<'_> {
         } = scenario;
         // The setup comes first, so that its spelling of a name gets the plain replacement.
         self.setup(setup);
+        self.names(&NameKind::Host, other_hosts);
         self.names(&NameKind::Cluster, cluster_name);
         self.texts([title, opening]);
 

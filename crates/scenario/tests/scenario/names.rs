@@ -109,7 +109,7 @@ fn only_a_link_with_names_has_the_new_version() {
     for lines in ["", "step\n    tiup cluster display prod\n", "step\n    stop zone b\n"] {
         assert!(link_of(with_lines(lines)).starts_with("v2."), "{lines}");
     }
-    for line in ["cluster-name prod", "pd 4 name oracle"] {
+    for line in ["cluster-name prod", "other-host sql-1", "pd 4 name oracle"] {
         let link = link_of(with_lines(line));
         assert!(link.starts_with("v7."), "{line}");
         assert!(SavedRun::from_link(&link).expect(line).to_file().contains(line));

@@ -155,6 +155,7 @@ pub fn as_scenario(plan: &RandomPlan, anomaly: Anomaly) -> Scenario {
         variant: 0,
         minutes: None,
         cluster_name: None,
+        other_hosts: Vec::new(),
         versions: Vec::new(),
         unknown_releases: Vec::new(),
         input_mode: Default::default(),

@@ -114,6 +114,7 @@ fn as_text(plan: &RandomPlan) -> String {
         variant: 0,
         minutes: None,
         cluster_name: None,
+        other_hosts: Vec::new(),
         versions: Vec::new(),
         unknown_releases: Vec::new(),
         input_mode: Default::default(),
