@@ -5,6 +5,7 @@ use scenario::{Releases, Scenario};
 use sim::Release;
 use text::Lang;
 
+use super::cluster_name::CLUSTER_NAME;
 use super::prose::{ProseId, parse_prose};
 use super::renumber::{with_fixed_stores, with_varied_stores};
 use super::section::{Section, is_content, join_prose, keyword, language_word};
@@ -28,6 +29,8 @@ pub enum DraftField {
     Title,
     /// The ID, which names the story's files and its page.
     Id,
+    /// The name of the user's cluster in TiUP.
+    ClusterName,
     /// The sentence below the story's title, which readers see before the first step.
     Opening,
     StepTitle(usize),
@@ -240,6 +243,7 @@ impl StoryDraft {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "title", lang), lang))
             }
             DraftField::Id => Some(self.id().to_owned()),
+            DraftField::ClusterName => self.cluster_name().map(str::to_owned),
             DraftField::Opening => {
                 Some(join_prose(&self.head.prose(self.head.all_lines(), "opening", lang), lang))
             }
@@ -287,6 +291,8 @@ impl StoryDraft {
                 }
             }
             DraftField::Id => self.choose_id(value),
+            DraftField::ClusterName if is_empty => self.set_setting(CLUSTER_NAME, None),
+            DraftField::ClusterName => self.set_setting(CLUSTER_NAME, Some(value.trim())),
             DraftField::Opening => {
                 self.head.set_prose(self.head.all_lines(), "opening", lang, &[value]);
             }

@@ -54,6 +54,7 @@ impl StoryDraft {
                 Some(_) | None => step_with_view(step, source, run),
             });
         }
+        draft.keep_cluster_name(scenario.cluster_name.as_deref());
         (draft, notice)
     }
 }

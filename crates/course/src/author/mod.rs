@@ -9,6 +9,7 @@
 //! text does not say.
 
 mod closing;
+mod cluster_name;
 mod draft;
 mod from_run;
 mod goals;

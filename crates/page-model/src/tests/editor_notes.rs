@@ -200,6 +200,45 @@ fn deleting_asks_first_and_removing_a_task_returns_its_steps() {
     assert!(story(&tab).steps[3].has_title());
 }
 
+/// Only a command tells that the word in its title is the cluster's name.
+const OWN_CLUSTER: &str = "scenario outage\ntitle en kestrel is down\nreleases 8.5.8\nnames hosts\n\
+    store 1 tikv address kv-ash:20160\nstore 2 tikv address kv-elm:20160\n\
+    store 3 tikv address kv-oak:20160\ntable shop.orders\n\
+    step\ntitle en A store stops\nlook all on 1\n    tiup cluster stop kestrel -N kv-ash:20160\n\
+    step\ntitle en Time passes\nlook all on 1\n    wait 5s\n";
+
+fn shared_title(tab: &CourseTab) -> String {
+    tab.editor().shared().expect("the story has no error").scenario.title.en.clone()
+}
+
+#[test]
+fn the_clusters_name_outlives_the_last_command_that_has_it() {
+    let without_name = OWN_CLUSTER.replace("tiup cluster stop kestrel -N", "stop store");
+    for msg in [
+        EditorMsg::SetField(DraftField::Commands(0), "stop store 1".to_owned()),
+        EditorMsg::Edit(Edit::Delete),
+        EditorMsg::Input(without_name),
+    ] {
+        let mut tab = editor_for_file(OWN_CLUSTER);
+        tab.send(msg);
+        tab.send(EditorMsg::EndTyping);
+        assert!(!tab.editor().text.contains("tiup"));
+        assert_eq!(tab.editor().field(DraftField::ClusterName), "kestrel");
+        assert_eq!(shared_title(&tab), "cluster-1 is down");
+    }
+}
+
+#[test]
+fn a_field_names_the_cluster() {
+    let mut tab =
+        editor_for_file(&OWN_CLUSTER.replace("tiup cluster stop kestrel -N", "stop store"));
+    set(&mut tab, DraftField::ClusterName, "kestrel");
+    assert_eq!(shared_title(&tab), "cluster-1 is down");
+
+    set(&mut tab, DraftField::ClusterName, "");
+    assert!(!tab.editor().text.contains("cluster-name"));
+}
+
 #[test]
 fn comments_and_explanations_stay_with_their_commands() {
     let steps = "step\n# first\ntext en One\n    stop store 1\n    wait 1s\n\

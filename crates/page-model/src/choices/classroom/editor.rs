@@ -255,6 +255,10 @@ impl StoryEditor {
     /// Handles a message about the open story, and returns its effects.
     fn update(&mut self, msg: EditorMsg, lang: Lang) -> Vec<Effect> {
         let typing = self.typing.take();
+        // A new line would move the caret in the text, so it waits until the typing has ended.
+        if matches!(typing, Some(Typing::Text)) && !matches!(msg, EditorMsg::Input(_)) {
+            self.keep_cluster_name();
+        }
         // Every message dismisses the question, except `EndTyping`: focusing the question sends it.
         let question = if msg == EditorMsg::EndTyping { None } else { self.question.take() };
         let mut effects = Vec::new();
@@ -263,6 +267,7 @@ impl StoryEditor {
                 let goes_on = matches!(typing, Some(Typing::Field(typed, _)) if typed == field);
                 self.begin_keystroke(goes_on);
                 self.draft.set_field(field, &value);
+                self.keep_cluster_name();
                 self.typing = Some(Typing::Field(field, value));
             }
             EditorMsg::Input(text) => {
@@ -333,6 +338,13 @@ impl StoryEditor {
         self.needs_storing = true;
     }
 
+    /// Keeps the cluster's name if the last edit has removed the last command that had it.
+    fn keep_cluster_name(&mut self) {
+        if let Some(before) = self.undo_stack.last() {
+            self.draft.keep_cluster_name(before.draft.cluster_name_in_commands());
+        }
+    }
+
     fn remember_version(&mut self) {
         self.undo_stack.push(Version { draft: self.draft.clone(), selected: self.selected });
         self.redo_stack.clear();
@@ -400,6 +412,7 @@ impl StoryEditor {
             Edit::ToggleVariants => draft.varies = !draft.varies,
             Edit::SetInput(mode) => draft.set_input_mode(mode),
         }
+        self.keep_cluster_name();
         focus_id.map(|id| Effect::Focus(id.into()))
     }
 

@@ -81,8 +81,8 @@ fn release_fields(fields: Fields<'_>, releases: Releases, story: &Scenario) -> H
     }
 }
 
-/// The fold with the ID, the layout, the choice of development builds, and the head's other
-/// texts.
+/// The fold with the ID, the cluster's name, the layout, the choice of development builds, and the
+/// head's other texts.
 fn settings(fields: Fields<'_>) -> Html {
     let Fields { editor, lang, send, .. } = fields;
     let is_talk = editor.draft.layout() == StoryLayout::Talk;
@@ -95,6 +95,12 @@ fn settings(fields: Fields<'_>) -> Html {
                     { lang.text("editor-id") }
                     { fields.line(DraftField::Id, "editor-id") }
                 </label>
+                if editor.draft.names_hosts() {
+                    <label class="field">
+                        { lang.text("editor-cluster-name") }
+                        { fields.line(DraftField::ClusterName, "editor-cluster-name") }
+                    </label>
+                }
                 { checkbox(text!(lang, "editor-talk"), "talk".into(), is_talk,
                     Edit::SetLayout(other_layout).into(), send) }
                 { checkbox(text!(lang, "editor-all-releases"), "all-releases".into(),
