@@ -189,6 +189,10 @@ impl NameVisitor for Renamer {
         *text = self.words.replace(text);
     }
 
+    fn prose(&mut self, text: &mut String) {
+        *text = self.words.replace_in_prose(text);
+    }
+
     fn written_command(&mut self, _: &str) {}
 }
 

@@ -1,10 +1,11 @@
 //! Chooses the new names. Different names of one kind get different ones, and numbers follow the
-//! order of the old names, so that whatever is sorted by name keeps its order.
+//! order of the old names, so that whatever is sorted by name keeps its order. The values of labels
+//! follow the order of the stores instead, as the picture does. PD only compares them for equality.
 
 use sim::Setup;
 use sim::location::{HostNames, host_and_port, is_host_label};
 use sim::setup::PdPlace;
-use sim::sorted::{SortedMap, SortedSet};
+use sim::sorted::{SortedMap, SortedSet, StableSort};
 use sim::store::StoreMeta;
 
 use super::found::{FoundNames, without_domain};
@@ -37,7 +38,7 @@ impl Replacements {
         // The keys of labels come before their values, whose new names begin with them.
         let kinds: SortedSet<&NameKind> = found.spellings.keys().map(|(kind, _)| kind).collect();
         for kind in kinds {
-            replacements.number_other_names(found, kind);
+            replacements.number_other_names(found, kind, setup);
         }
         replacements
     }
@@ -91,7 +92,8 @@ impl Replacements {
         }
     }
 
-    /// Lets a label `host` that repeats the name of its store's host repeat the new name.
+    /// Gives a label `host` the new name of its store's host, if it repeats the old name or is
+    /// used on no other host.
     fn name_host_labels_after_hosts(&mut self, found: &FoundNames, setup: &Setup) {
         let host_names = host_names(setup);
         let mut used = SortedSet::new();
@@ -101,7 +103,12 @@ impl Replacements {
             let new_name = self.new_name(NameKind::Host, host).to_ascii_lowercase();
             for (key, value) in store.meta.labels.iter().filter(|(key, _)| is_host_label(key)) {
                 let kind = NameKind::label_value(key);
-                if names.iter().any(|name| name.eq_ignore_ascii_case(value))
+                let repeats_host = names.iter().any(|name| name.eq_ignore_ascii_case(value));
+                let is_on_other_host = setup.stores.iter().any(|other| {
+                    other.meta.label(key).eq_ignore_ascii_case(value)
+                        && host_and_port(&other.meta.address).0 != host
+                });
+                if (repeats_host || !is_on_other_host)
                     && NameKind::Host.is_built_in(&new_name)
                     && used.insert((kind.clone(), new_name.clone()))
                 {
@@ -112,12 +119,21 @@ impl Replacements {
     }
 
     /// Numbers the names of one kind that have no replacement yet.
-    fn number_other_names(&mut self, found: &FoundNames, kind: &NameKind) {
+    fn number_other_names(&mut self, found: &FoundNames, kind: &NameKind, setup: &Setup) {
         let mut names = Vec::new();
         for (key, spellings) in found.spellings.iter().filter(|((other, _), _)| other == kind) {
             if !kind.is_built_in(&spellings[0]) && !self.names.contains_key(key) {
                 names.push(&spellings[0]);
             }
+        }
+
+        if let NameKind::LabelValue(key) = kind {
+            let first_store_with = |value: &str| {
+                let stores = setup.stores.iter().map(|store| &store.meta);
+                let labelled = stores.filter(|store| store.label(key).eq_ignore_ascii_case(value));
+                labelled.map(|store| store.id.0).min()
+            };
+            names.stable_sort_by_key(|value| first_store_with(value).unwrap_or(u64::MAX));
         }
 
         // Without leading zeros, 10 would sort before 2.

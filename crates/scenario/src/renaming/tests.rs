@@ -47,9 +47,9 @@ fn the_cluster_gets_plain_names() {
         pd 3 zone zone-3 address pd-3:2379
         store 1 tikv label host tikv-1 label label1 label1-1 zone zone-1 address tikv-1:20160
         store 2 tikv label host tikv-1 label label1 label1-1 zone zone-1 address tikv-1:20161
-        store 3 tikv label host host-1 label label1 label1-1 zone zone-2 address tikv-3:20160
-        store 4 tikv label host host-2 label label1 label1-2 zone Zone-2 address tikv-4:20160
-        store 5 tikv label host host-3 label label1 label1-2 zone zone-3 address tikv-5:20160
+        store 3 tikv label host tikv-3 label label1 label1-1 zone zone-2 address tikv-3:20160
+        store 4 tikv label host tikv-4 label label1 label1-2 zone Zone-2 address tikv-4:20160
+        store 5 tikv label host tikv-5 label label1 label1-2 zone zone-3 address tikv-5:20160
         store 6 tiflash label engine tiflash zone zone-2 address tiflash-6:3930
         table 101 db1.table2
         table 102 db1.table1 tiflash 1 available"#]]
@@ -59,7 +59,9 @@ fn the_cluster_gets_plain_names() {
 #[test]
 fn a_text_loses_its_names_and_keeps_its_ordinary_words() {
     for (text, expected) in [
-        ("Zone a fails, and a store stops.", "Zone zone-1 fails, and a store stops."),
+        ("Zone a fails, and a store stops.", "zone-1 fails, and a store stops."),
+        ("In zone b, type `stop zone a`.", "In zone-2, type `stop zone zone-1`."),
+        ("可用区 a 故障，在可用区 b 和 a 可用区恢复", "zone-1 故障，在 zone-2 和 zone-1 恢复"),
         ("Zones a and b: plan B, 2 of 3.", "Zones zone-1 and zone-2: plan B, 2 of 3."),
         ("Table store is pay.store, or `store`.", "Table table2 is db1.table2, or `table2`."),
         ("Card_auth doesn't pay-load a payment.", "table1 doesn't db1-load a payment."),
@@ -69,7 +71,7 @@ fn a_text_loses_its_names_and_keeps_its_ordinary_words() {
         ("pay-kv-old7 replaces pay-kv-a1-data.", "node-1 replaces tikv-1-data."),
         ("At 10:07:30, fd00:7::1: raft::Ready", "At 10:07:30, node-1: raft::Ready"),
         ("zone-1 of pay-prod", "zone-3 of cluster-1"),
-        ("a可用区的pay-kv-c1和card_auth表有1个store", "zone-1可用区的tikv-5和table1表有1个store"),
+        ("a可用区的pay-kv-c1和card_auth表有1个store", "zone-1的tikv-5和table1表有1个store"),
     ] {
         assert_eq!(renamed(&format!("step\ntext zh {text}\n wait 1s")).steps[0].text.zh, expected);
     }
@@ -136,6 +138,15 @@ fn a_text_loses_a_host_that_is_not_simulated() {
     let scenario = renamed(lines);
     assert_eq!(scenario.steps[0].text.en, "node-1 waits.");
     assert!(!scenario.to_string().contains("other-host"));
+}
+
+#[test]
+fn zones_are_numbered_in_the_order_of_their_stores() {
+    let text = "scenario s\nnames hosts\nstore 1 tikv zone frankfurt\n\
+        store 2 tikv zone dublin\nstore 3 tikv zone warsaw";
+    let stores = Scenario::parse("test", text).expect("it is valid").renamed().setup.stores;
+    let zones: Vec<&str> = stores.iter().map(|store| store.meta.label("zone")).collect();
+    assert_eq!(zones, ["zone-1", "zone-2", "zone-3"]);
 }
 
 #[test]

@@ -20,6 +20,10 @@ pub(super) trait NameVisitor {
     fn name(&mut self, kind: NameKind, name: &mut String);
     /// Visits a text that may have names among its words.
     fn text(&mut self, text: &mut String);
+    /// Visits a text for readers. No check or command depends on its exact words.
+    fn prose(&mut self, text: &mut String) {
+        self.text(text);
+    }
     /// Reads a command that is kept as it was written. Its words are then visited as text.
     fn written_command(&mut self, command: &str);
 }
@@ -257,8 +261,8 @@ impl NameWalk<'_> {
 
     fn texts<'t>(&mut self, texts: impl IntoIterator<Item = &'t mut Text>) {
         for Text { en, zh } in texts {
-            self.visitor.text(en);
-            self.visitor.text(zh);
+            self.visitor.prose(en);
+            self.visitor.prose(zh);
         }
     }
 

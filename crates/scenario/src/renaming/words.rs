@@ -123,13 +123,29 @@ impl WordReplacer {
     }
 
     pub(super) fn replace(&self, text: &str) -> String {
+        self.replace_names(text, false)
+    }
+
+    /// Also drops a noun that the new name repeats: "zone dublin" becomes "zone-1".
+    pub(super) fn replace_in_prose(&self, text: &str) -> String {
+        self.replace_names(text, true)
+    }
+
+    fn replace_names(&self, text: &str, drops_nouns: bool) -> String {
         let mut replaced = String::new();
         let mut position = 0;
         while let Some(next) = text[position..].chars().next() {
             let (before, rest) = text.split_at(position);
             if let Some(name) = self.name_at(before, rest) {
-                replaced.push_str(&name.new);
-                position += name.old.len();
+                let mut after = &rest[name.old.len()..];
+                // A quoted command such as `stop zone a` needs its noun.
+                let is_in_code = before.matches('`').count() % 2 == 1;
+                if drops_nouns && !is_in_code && name.repeats_noun() {
+                    after = name.push_without_noun(&mut replaced, after);
+                } else {
+                    replaced.push_str(&name.new);
+                }
+                position = text.len() - after.len();
             } else {
                 replaced.push(next);
                 position += next.len_utf8();
@@ -188,9 +204,58 @@ impl NameInText {
         if forms.any(|form| form.eq_ignore_ascii_case(&self.noun)) {
             return true;
         }
-        let entries = CHINESE_NOUNS.iter().filter(|(english, _)| *english == self.noun);
-        let mut nouns = entries.flat_map(|(_, chinese)| chinese.iter());
+        let mut nouns = self.chinese_nouns();
         nouns.any(|noun| before.ends_with(noun) || after.trim_start().starts_with(noun))
+    }
+
+    fn chinese_nouns(&self) -> impl Iterator<Item = &'static str> {
+        let entries = CHINESE_NOUNS.iter().filter(|(english, _)| *english == self.noun);
+        entries.flat_map(|(_, chinese)| chinese.iter().copied())
+    }
+
+    /// A single character may be part of another word, as 区 is of 地区, so it has to stay.
+    fn droppable_chinese_nouns(&self) -> impl Iterator<Item = &'static str> {
+        self.chinese_nouns().filter(|noun| noun.chars().count() > 1)
+    }
+
+    /// Whether the new name begins with the noun for its kind, as `zone-1` does.
+    fn repeats_noun(&self) -> bool {
+        self.new.strip_prefix(&self.noun).is_some_and(|rest| rest.starts_with('-'))
+    }
+
+    /// Appends the new name to `text`, in place of the noun on either side. Returns what is left of
+    /// the text `after` the name.
+    fn push_without_noun<'a>(&self, text: &mut String, after: &'a str) -> &'a str {
+        // Without a space, the name would join the word beyond the noun.
+        let had_space = text.ends_with(' ');
+        text.truncate(self.without_noun_before(text).len());
+        if text.ends_with(is_in_word) || (had_space && text.ends_with(char::is_alphanumeric)) {
+            text.push(' ');
+        }
+        text.push_str(&self.new);
+
+        let rest = self.without_noun_after(after);
+        let had_space = after.starts_with(' ');
+        if rest.starts_with(is_in_word) || (had_space && rest.starts_with(char::is_alphanumeric)) {
+            text.push(' ');
+        }
+        rest
+    }
+
+    /// The text `before` the name, without the name's noun at its end.
+    fn without_noun_before<'a>(&self, before: &'a str) -> &'a str {
+        let words = before.trim_end_matches(' ');
+        let last_word = words.rsplit(|c| !is_in_word(c) && c != '-').next().unwrap_or_default();
+        if last_word.eq_ignore_ascii_case(&self.noun) {
+            return &words[..words.len() - last_word.len()];
+        }
+        self.droppable_chinese_nouns().find_map(|noun| words.strip_suffix(noun)).unwrap_or(before)
+    }
+
+    /// The text `after` the name, without the name's Chinese noun at its beginning.
+    fn without_noun_after<'a>(&self, after: &'a str) -> &'a str {
+        let words = after.trim_start_matches(' ');
+        self.droppable_chinese_nouns().find_map(|noun| words.strip_prefix(noun)).unwrap_or(after)
     }
 }
 
