@@ -192,7 +192,7 @@ fn a_live_frame_never_scrolls_its_page() -> Result<()> {
 }
 
 #[test]
-fn a_talk_leads_from_its_title_through_every_line_to_its_last_sentence() -> Result<()> {
+fn a_talk_leads_from_its_title_through_every_line_to_its_last_step() -> Result<()> {
     let browser = Browser::blank()?;
     let _site = visit(&browser, "", "index.html")?;
     browser.find(".live .stage")?.click()?;
@@ -209,9 +209,8 @@ fn a_talk_leads_from_its_title_through_every_line_to_its_last_sentence() -> Resu
     }
     let all: Vec<u64> = (0..browser.count(".procedure > *")?).collect();
     ensure!(seen == all, "the hall has seen the lines {seen:?}");
-    let outcome = browser.find(".ended .outcome")?.text()?;
-    ensure!(outcome.starts_with("Replace a") && outcome.ends_with("are back."), "{outcome}");
-    ensure!(browser.count(".last-words")? == 0, "the talk ends on a generated verdict: {outcome}");
+    browser.find(".go[aria-disabled=true]")?;
+    ensure!(browser.count(".ending > *")? == 0, "the talk has a slide that nobody wrote");
 
     browser.press(HOME)?;
     browser.find(".titled").map(drop)

@@ -97,7 +97,7 @@ export const previousPosition = (position, { firstStep, lastStep, dialValues, cl
 };
 
 /**
- * The last slide of a story that has closing slides, as every story of a talk does.
+ * The last slide of a story in a talk. Without a dial or closing slides, that is its last step.
  * @type {(slides: Slides) => Position}
  */
 export const lastPosition = (slides) => previousPosition({ slide: "closing", index: slides.closingCount }, slides) ?? atStep(slides.lastStep);

@@ -162,7 +162,7 @@ const partCount = (state) => {
 /** @type {(state: State) => Slides} */
 export const slidesOf = (state) => {
   const { outline, layout } = state;
-  // A talk always has a first and a last slide.
+  // A talk always has a first slide, and shows all of the story's closing slides.
   const isTalk = layout.isOnStage || layout.isNotes || layout.isSingleFile;
   const hasClosing = (isTalk || outline.hasSummary || outline.hasTour || outline.dial !== null) && !endsBelow(state);
   // A reader of documentation has the story at hand already.

@@ -3,8 +3,8 @@
 //! plain list, and is left out if it has no content.
 //!
 //! A story without causes and cures ends on its outcome. Only a comparison of releases gets a
-//! generated one. Any other story ends in its author's words, because a verdict on the whole
-//! cluster may miss its point.
+//! generated one, because a verdict on the whole cluster may miss the point of any other story.
+//! Such a story ends on its author's verdict, or else with its last step.
 
 use explore::{Comparison, Fix, FixChange};
 use figure::page_parts::terms::with_code;
@@ -43,7 +43,7 @@ pub(super) fn closing_slides(
         slides.push(cures_slide(story, lang));
     } else if story.scenario.is_introduction() {
         slides.push(introduction::terms_slide(story, place));
-    } else if story.causes.is_empty() {
+    } else if story.causes.is_empty() && has_outcome(story) {
         slides.push(outcome(story, lang));
     }
 
@@ -58,7 +58,9 @@ pub(super) fn closing_slides(
     html! {
         <div class="ending" tabindex="0" data-before-dial={count_before_dial.to_string()}>
             { for slides.into_iter().map(|slide| html! { <div>{ slide }</div> }) }
-            <div data-action={action}>{ last_slide }{ footnote(story, fixed_in, place) }</div>
+            if let Some(slide) = last_slide {
+                <div data-action={action}>{ slide }{ footnote(story, fixed_in, place) }</div>
+            }
             { address_slide(&story.scenario, place) }
         </div>
     }
@@ -182,6 +184,12 @@ fn footnote(story: &Story, fixed_in: Option<String>, place: PageContext<'_>) -> 
             }
         </div>
     }
+}
+
+/// Whether the story compares releases, or its author has given its last step a verdict.
+fn has_outcome(story: &Story) -> bool {
+    let mut last_panels = story.steps.last().into_iter().flat_map(|step| &step.panels);
+    story.is_comparison() || last_panels.any(|panel| panel.stated_outcome().is_some())
 }
 
 /// The story's title, the state of each cluster after the last step, and that step's sentence.
