@@ -240,6 +240,17 @@ fn a_field_names_the_cluster() {
 }
 
 #[test]
+fn escape_dismisses_a_question() {
+    let mut tab = editor_for_file(OWN_CLUSTER);
+    tab.send(EditorMsg::Propose(Edit::Delete));
+    assert!(tab.editor().question.is_some());
+
+    tab.send(ScreenMsg::Escape);
+    assert!(tab.editor().question.is_none());
+    assert_eq!(tab.editor().draft.steps().len(), 2);
+}
+
+#[test]
 fn comments_and_explanations_stay_with_their_commands() {
     let steps = "step\n# first\ntext en One\n    stop store 1\n    wait 1s\n\
                  step\n# second\ntext en Two\n    start store 1\n    wait 1s\n";

@@ -7,6 +7,7 @@ use view::picture::ClickTarget;
 use view::scene::ZoomLevel;
 
 use crate::Model;
+use crate::choices::classroom::editor::EditorMsg;
 use crate::choices::difference_search::SearchMsg;
 use crate::choices::screen::{LayoutMode, ScreenMsg};
 use crate::choices::story_frame::AppMessage;
@@ -50,6 +51,9 @@ impl Model {
             }
             ScreenMsg::ToggleLab => self.open_lab(),
             ScreenMsg::FromStory(message) => return self.handle_story_message(message),
+            ScreenMsg::Escape if self.is_editor_asking() => {
+                return self.handle_editor(EditorMsg::CancelQuestion);
+            }
             ScreenMsg::Escape => effects.extend(self.handle_escape()),
             ScreenMsg::Leave => effects.push(Effect::PostToParent(AppMessage::Back)),
             ScreenMsg::OpenInLab => effects.extend(self.link_to("lab/").map(Effect::OpenTab)),
@@ -101,6 +105,10 @@ impl Model {
             effects.push(Effect::SendNextTurn(ScreenMsg::EarlyClick(click.to_owned()).into()));
         }
         effects
+    }
+
+    fn is_editor_asking(&self) -> bool {
+        self.choices.classroom.editor().is_some_and(|editor| editor.question.is_some())
     }
 
     /// Handles Escape. It closes the *Why?* panel first, then a message's card, then the selection
