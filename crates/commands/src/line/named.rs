@@ -13,7 +13,7 @@ use crate::line::lookup;
 use crate::line::parse::{parse, parse_for_releases};
 use crate::line::print::command_line;
 use crate::nodes::{Node, NodeId, NodeNames, Process};
-use crate::read::error::{Expected, ParseError};
+use crate::read::error::{Expected, ParseError, Problem};
 use crate::read::words::{Word, Words};
 use crate::request::Request;
 
@@ -97,11 +97,31 @@ impl NodeNames {
                 match lookup::parse_command(&mut words, &[syntax], false) {
                     Ok(request) => Ok(vec![request]),
                     Err(later) if later.column > error.column => Err(later),
-                    Err(_) => Err(error),
+                    Err(_) => Err(self.with_names_expected(error)),
                 }
             }
             _ => Err(error),
         }
+    }
+
+    /// Corrects an error that asks for IDs, if the stores also have names and the word may be one.
+    fn with_names_expected(&self, mut error: ParseError) -> ParseError {
+        let has_names = self
+            .nodes
+            .iter()
+            .any(|node| matches!(node.id, NodeId::Store(_)) && node.name.is_some());
+        if let Problem::Expected { what: Expected::Text(key), found: Some(word) } =
+            &mut error.problem
+            && has_names
+            && word.contains(char::is_alphabetic)
+        {
+            match *key {
+                "expect-store" => *key = "expect-named-store",
+                "expect-stores" => *key = "expect-named-stores",
+                _ => {}
+            }
+        }
+        error
     }
 
     /// Notes the stores and members that a request stops or starts, for the next line of a paste.

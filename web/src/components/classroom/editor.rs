@@ -29,7 +29,9 @@ use page_model::messages::Msg;
 /// The panel: the form or the text, which scroll, and below them the problems and the outputs.
 pub(crate) fn editor_panel(model: &Model, editor: &StoryEditor, send: &Callback<Msg>) -> Html {
     let lang = model.choices.lang;
-    let problems = editor.problems(lang);
+    // The form has no lines. It shows a syntax error as a note at its step.
+    let has_error_in_form = editor.parsed.is_err() && !editor.shows_text();
+    let problems = if has_error_in_form { Vec::new() } else { editor.problems(lang) };
     let notes = editor.notes(lang);
     let fields = Fields { editor, notes: &notes, lang, send };
     let class = classes!(
