@@ -43,6 +43,19 @@ fn a_run_becomes_a_lesson_with_variants_that_passes_the_check() -> Result<()> {
 }
 
 #[test]
+fn a_solution_that_starts_and_stops_a_store_offers_both_as_goals() -> Result<()> {
+    let lesson = "scenario swap\nstore 1,2,3,4 tikv\ntable shop.orders\n\
+        step\n wait 15s\n stop store 1\n wait 5s\n\
+        exercise\ntitle en Swap\n running 1\nsolution\n start store 1\n stop store 2\n";
+    let goals = OfferedGoals::from_lesson(&Scenario::parse("", lesson)?);
+    let achieved: Vec<String> = goals.achieved.iter().map(ToString::to_string).collect();
+    for goal in ["running 1", "not running 2"] {
+        assert!(achieved.iter().any(|other| other == goal), "{achieved:?}");
+    }
+    Ok(())
+}
+
+#[test]
 fn only_numbers_that_name_stores_vary() -> Result<()> {
     let draft = draft(
         "cut 1 <-> 2,5; pd-ctl config set max-replicas 2; pd-ctl store limit 2 5; \

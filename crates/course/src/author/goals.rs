@@ -3,6 +3,7 @@
 use commands::{Bound, ClusterMeasure, Condition};
 use scenario::{ConditionCheck, Run, Scenario, holds, measure_value};
 use sim::Cluster;
+use sim::store::StoreState;
 
 use crate::check::play_as_attempt;
 
@@ -75,5 +76,12 @@ fn candidate_goals(cluster: &Cluster) -> Vec<ConditionCheck> {
     let mut checks: Vec<ConditionCheck> =
         conditions.into_iter().map(|condition| check(true, condition)).collect();
     checks.push(check(false, Condition::DeadPeers { at_least: 1 }));
+
+    // PD notices a stopped store only after a wait, which a solution need not have.
+    for store in cluster.stores().map(|store| store.id()) {
+        if cluster.pd().stores().get(&store).is_some_and(|record| record.state == StoreState::Up) {
+            checks.push(check(false, Condition::Running(vec![store])));
+        }
+    }
     checks
 }
