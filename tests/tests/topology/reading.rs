@@ -38,7 +38,9 @@ fn meta_yaml_has_the_release_and_may_have_stores_that_are_leaving() {
     let meta = parse(&format!(
         "user: tidb\ntidb_version: v7.5.6\nlast_ops_ver: |-\n    1.16\ntopology:\n{nested}"
     ));
-    assert_eq!(meta, Topology { version: Some("7.5.6".into()), ..parse(&three_zones(1)) });
+    let mut expected = Topology { version: Some("7.5.6".into()), ..parse(&three_zones(1)) };
+    expected.hosts.insert("old".to_owned());
+    assert_eq!(meta, expected);
 }
 
 #[test]

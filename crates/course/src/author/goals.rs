@@ -77,7 +77,7 @@ fn candidate_goals(cluster: &Cluster) -> Vec<ConditionCheck> {
         conditions.into_iter().map(|condition| check(true, condition)).collect();
     checks.push(check(false, Condition::DeadPeers { at_least: 1 }));
 
-    // PD notices a stopped store only after a wait, which a solution need not have.
+    // PD may not have noticed yet that the solution has stopped a store.
     for store in cluster.stores().map(|store| store.id()) {
         if cluster.pd().stores().get(&store).is_some_and(|record| record.state == StoreState::Up) {
             checks.push(check(false, Condition::Running(vec![store])));
