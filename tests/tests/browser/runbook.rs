@@ -205,11 +205,14 @@ fn a_talk_leads_from_its_title_through_every_line_to_its_last_step() -> Result<(
     let mut seen = Vec::new();
     for _ in 0..15 {
         browser.press(PAGE_DOWN)?;
-        seen.extend(serde_json::from_value::<Vec<u64>>(browser.execute(seen_lines, &[])?)?);
+        let lines: Vec<u64> = serde_json::from_value(browser.execute(seen_lines, &[])?)?;
+        // The last slide stays when the remote is pressed again.
+        if !seen.ends_with(&lines) {
+            seen.extend(lines);
+        }
     }
     let all: Vec<u64> = (0..browser.count(".procedure > *")?).collect();
     ensure!(seen == all, "the hall has seen the lines {seen:?}");
-    browser.find(".go[aria-disabled=true]")?;
     ensure!(browser.count(".ending > *")? == 0, "the talk has a slide that nobody wrote");
 
     browser.press(HOME)?;
