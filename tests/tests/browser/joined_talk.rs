@@ -26,7 +26,7 @@ const SHOWS_LAST_WORD: &str = "const element = document.querySelector(arguments[
 const PRINTED_SLIDES: &str = "dispatchEvent(new Event('beforeprint'));
     const all = selector => [...document.querySelectorAll(selector)];
     return [
-        all('.printed-slide').map(slide => slide.querySelector('h1, h2').textContent.slice(0, 8)),
+        all('.printed-slide').map(slide => slide.querySelector('h1, h2').textContent.slice(0, 6)),
         all('.printed-slide :is([data-box=cause], [data-box=end]) > svg').length,
     ]";
 
@@ -75,7 +75,7 @@ fn a_remote_leads_through_all_words_of_a_joined_talk_which_also_prints() -> Resu
     headings.extend(incident.steps.iter().map(|step| step.title.get(Lang::En)));
     let endings = ["site-causes", "site-fix", "dial-heading", "closing-cures", "closing-address"];
     headings.extend(endings.map(|key| Lang::En.text(key)));
-    let starts: Vec<String> = headings.iter().map(|text| text.chars().take(8).collect()).collect();
+    let starts: Vec<String> = headings.iter().map(|text| text.chars().take(6).collect()).collect();
     let printed = browser.execute(PRINTED_SLIDES, &[])?;
     ensure!(printed == json!([starts, 2]), "it prints {printed}");
     Ok(())

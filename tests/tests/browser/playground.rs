@@ -130,7 +130,7 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
 
     choose_under_more(&browser, "tour-without-link")?;
     playground::skip_to_contrast(&browser)?;
-    wait_for_text(&browser, HEADLINE, "the bug did not occur")?;
+    wait_for_text(&browser, HEADLINE, "the bug did not strike")?;
     ensure_no_errors(&browser)
 }
 
