@@ -327,7 +327,7 @@ fn the_network_is_tested_on_the_links_that_fail() {
         (Code::DownPeer, "nc -zv -w 5 tikv-2 20160")
     );
     let note = step.note(Lang::En);
-    assert!(note.contains("stores (1)") && note.ends_with("tikv-1 20160`"), "{note}");
+    assert!(note.contains("their Regions (IDs: 1)") && note.ends_with("tikv-1 20160`"), "{note}");
 }
 
 #[test]

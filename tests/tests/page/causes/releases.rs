@@ -455,7 +455,7 @@ mod random {
             ("This Region is repaired", Trend::Smaller),
             ("This Region is available again", Trend::Smaller),
             ("The problem remains", Trend::Stays),
-            ("Only a record of the problem", Trend::Stays),
+            ("Every Region accepts writes. Only a record of the problem", Trend::Stays),
         ];
         let answer = answers.iter().find(|(words, _)| words_of(&narration, 0).starts_with(words));
         let told = answer.map(|(_, trend)| *trend);
