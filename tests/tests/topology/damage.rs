@@ -84,9 +84,10 @@ tidb_servers:
         zone: a
 ";
 
-/// A topology without its line numbers, and without the case of its hosts.
+/// A topology without its line numbers, and without the case of its hosts. The list of all hosts is
+/// left out too: it serves only the renaming, and each judged node has its host.
 fn essence(topology: &Topology) -> String {
-    let mut topology = topology.clone();
+    let mut topology = Topology { hosts: Default::default(), ..topology.clone() };
     for setting in &mut topology.settings {
         setting.line = 0;
     }
