@@ -273,7 +273,7 @@ fn the_first_act_keeps_its_surprise_and_explains_itself_on_a_phone() {
         let said = |step: usize| {
             story.steps[step].drawing(size, Lang::En).texts().collect::<Vec<_>>().join(" ")
         };
-        for words in ["the scheduler", "analytics", "is one write", "Your app"] {
+        for words in ["(scheduler)", "analytics", "is one write", "Your app"] {
             assert!(said(0).contains(words), "{size:?}: no “{words}” in {}", said(0));
         }
         for words in ["2 writes lost", "Analytics fail"] {

@@ -75,7 +75,7 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
     let mut seen = [follow(&mut model), follow(&mut model), follow(&mut model)].concat();
     seen.extend(watch(&mut model, |model| model.shown.focus().panels == [0, 1]));
     assert!(seen.len() < 600, "{} tenths of a second", seen.len());
-    for stage in ["as Tombstone", "destroys them", "makes the surviving voter", "into learners"] {
+    for stage in ["as Tombstone", "destroys them", "makes the survivor", "into learners"] {
         assert!(seen.iter().filter(|it| it.contains(stage)).count() >= 20, "{stage}");
     }
     let narration = model.shown.narration();

@@ -42,7 +42,7 @@ fn unsafe_recovery_takes_one_click_as_soon_as_a_majority_is_lost() {
     assert_eq!(visitor.model.choices.overlays.menu, None);
 
     visitor.watch();
-    assert!(visitor.transcript.contains("makes the surviving voter"), "{}", visitor.transcript);
+    assert!(visitor.transcript.contains("makes the survivor"), "{}", visitor.transcript);
 }
 
 #[test]
