@@ -969,7 +969,9 @@ mod random {
         if !seeds::include_all(&seeds, SEEDS) {
             return;
         }
-        for words in [" stopped", " is back", "has caught up", "Writes still fail", "work again"] {
+        for words in
+            [" stopped", " is back", "has caught up", "Writes still fail", "network works again"]
+        {
             assert!(headlines.iter().any(|it| it.contains(words)), "no headline said {words:?}");
         }
         use ReplicaState::{
