@@ -58,7 +58,9 @@ pub fn delay_clause(links: &Links, ms: u64, names: StoreNames<'_>, lang: Lang) -
     if ms == 0 {
         return text!(lang, "fault-delay-ended", route);
     }
-    text!(lang, "fault-delay", route, delay = exact_span(ms))
+    // A no-break space keeps the number and its unit on one line.
+    let delay = exact_span(ms).replace(' ', "\u{a0}");
+    text!(lang, "fault-delay", route, delay)
 }
 
 /// Says which messages are dropped, duplicated or reordered, or with 0 `percent` no longer are.

@@ -174,6 +174,9 @@ impl IncidentAnswer {
             return None;
         }
         Some(match self.fixed_in {
+            Some(release) if release.is_interim() => {
+                text!(lang, "releases-fixed-outside-lts", release)
+            }
             Some(release) => text!(lang, "releases-fixed", release),
             None => text!(lang, "affected-no-fix"),
         })
@@ -330,7 +333,7 @@ mod tests {
             report.details(Lang::En),
             [
                 "The newest patch release, 7.5.8, fixes 1 of them.",
-                "The newest LTS release, 8.5.8, fixes 4 of them.",
+                "The newest long-term support (LTS) release, 8.5.8, fixes 4 of them.",
                 "Of the incidents that affect 7.5.6, 6 have no fix in any LTS release.",
             ]
         );

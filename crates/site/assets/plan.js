@@ -237,14 +237,14 @@ addEventListener("drop", (event) => {
   Promise.all(entries.map(filesIn)).then((files) => add(files.flat()), answer.error);
 });
 /**
- * A name that no listed file has: `paste`, `paste 2`, and so on.
+ * A name that no listed file has: `pasted text`, `pasted text 2`, and so on.
  * @returns {string}
  */
 const nameOfNextPaste = () => {
   const listed = [...result.querySelectorAll(".file-list li")].map((item) => item.firstChild.textContent);
   for (;;) {
     pasteCount += 1;
-    const name = pasteCount === 1 ? "paste" : `paste ${pasteCount}`;
+    const name = pasteCount === 1 ? "pasted text" : `pasted text ${pasteCount}`;
     if (!listed.includes(name)) return name;
   }
 };

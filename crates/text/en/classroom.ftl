@@ -76,7 +76,7 @@ lesson-restart = Restart the lesson
 lesson-changed = This exercise has changed since you last worked on it, so it starts over. Your results are kept.
 lesson-earlier-run = Open your earlier run in the lab (this reveals the answer)
 lesson-next = Next lesson
-lesson-clock-stands = Paused until you go on
+lesson-clock-stands = Paused between steps
 lesson-clock-paused = The clock is paused
 lesson-refused = Not yet
 lesson-predict-first = First choose your prediction.
@@ -129,6 +129,10 @@ oncall-final = Final drills
 oncall-final-place = Final drill { $place }
 oncall-final-solved = { $solved } of { $all } solved on the first attempt. The final drills are the same for everyone.
 oncall-alert = Alert:
+oncall-more-alerts = { $count ->
+    [one] and { $count } more alert
+   *[other] and { $count } more alerts
+}
 oncall-how-title = Where to look
 oncall-means = You have two spare machines, `new-1` and `new-2`. Nobody can replace, enlarge or clear a disk today.
 oncall-how = Look first: `alerts`, `tiup cluster display regionscope`, `pd-ctl store`, `pd-ctl operator show`, `pd-ctl config show`, `pd-ctl scheduler show`, `ssh HOST df -h`, `SELECT * FROM information_schema.tiflash_replica;`. `help` lists more. Then name the cause.

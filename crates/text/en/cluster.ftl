@@ -650,7 +650,10 @@ command-resize-disk = Change the capacity of the disk
 
 ## Headline of a cluster
 
-affected-more = { $tables } and { $more } more
+affected-more = { $more ->
+    [one] { $tables } and { $more } more table
+   *[other] { $tables } and { $more } more tables
+}
 affected-lost-writes = lost writes
 affected-empty-regions = Regions created empty
 affected-tiflash = TiFlash replica missing

@@ -1,7 +1,7 @@
 # What an outage of writes has cost: on the timeline, in the narrator's words, and in lists.
 
 cost-one-region = Region { $region }
-cost-regions = { $count } of { $total } Regions
+cost-regions = { $count } of { $total } Regions in use
 cost-up-to = up to { $length }
 cost-ended = { $effect ->
     [impossible] Writes to { $regions } were impossible for { $length }

@@ -8,7 +8,7 @@ expect-alert = the name of an alert rule, such as `TiKV_server_is_down`
 alerts = Alerts
 alerts-none = No alert is firing.
 alerts-unknown = There is no monitoring data for this moment.
-alerts-pending = Pending for less than a minute: { $names }
+alerts-pending = Alerts that will fire if their condition lasts a minute: { $names }
 alerts-value = value
 alerts-facts = { $nodes } · since { $time }
 monitoring-more = { $more } more
@@ -20,7 +20,7 @@ chart-latency = 99th percentile
 chart-errors = failed statements per minute
 chart-line = { $label } is now { $now } and has ranged from { $lowest } to { $highest }
 chart-no-data = No data
-chart-all-zero = All zero
+chart-all-zero = All counts are 0
 
 alert-store-is-down = The node's port accepts no connection. Check its process, its machine and its log.
 alert-pd-is-down = The port of this PD member accepts no connection. PD needs a majority of its members: check `pd-ctl health`.

@@ -48,12 +48,14 @@ picture-paused = Paused
 picture-no-entries = gets no writes
 picture-no-room = takes no new writes
 picture-no-room-short = disk is full
-picture-stray = Leftover
+picture-stray = Leftover replica
+picture-stray-short = Leftover
 picture-stray-means = not a member
 picture-down = Down
 picture-down-means = does not answer
 picture-stopped = stopped
-picture-dead = Dead
+picture-dead = Dead replica
+picture-dead-short = Dead
 picture-dead-means = but still a member
 picture-ahead = is ahead, cannot lead
 picture-ahead-medium = ahead, cannot lead
@@ -311,6 +313,7 @@ picture-stores-unit = stores
 picture-all-up = All stores are Up
 picture-still-thinks = PD still thinks: { $belief }
 picture-still-thinks-short = PD thinks: { $belief }
+picture-no-heartbeat-yet = { $belief }: no report yet
 picture-down-peer = replica down
 picture-pending-peer = replica pending
 picture-owes-report = PD waits for its report
@@ -338,7 +341,7 @@ picture-leaders = { $count ->
 picture-slow-disk-short = slow
 picture-all-replicas = Replicas
 picture-all-leaders = Leaders
-picture-machine-lost = gone for good
+picture-machine-lost = machine lost
 picture-machine-lost-short = gone
 picture-disk-lost = disk lost
 picture-disk-lost-short = lost
@@ -372,6 +375,7 @@ picture-link-drops-region-short = { $region } cut off
 picture-link-delay = slow link +{ $delay }
 picture-link-small-delay = link +{ $delay }
 picture-link-slow-to = slow link to store { $store }
+picture-link-has-slow-to = has a slow link to store { $store }
 picture-link-slow = slow link
 picture-link-slow-short = slow
 
@@ -394,7 +398,7 @@ picture-tiflash-leaving-short = Replica leaving
 picture-tiflash-copied = TiFlash copied, not ready
 picture-tiflash-copied-short = TiFlash not ready
 picture-tiflash-fails = TiFlash fails
-picture-index-not-copied = index, not on TiFlash
+picture-index-not-copied = index data: TiKV only
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost
@@ -515,7 +519,7 @@ measure-elsewhere = in other Regions
 
 ## Key ranges
 
-ranges-rows-of = Rows of { $table }
+ranges-rows-of = Rows of table { $table }
 ranges-first = first
 ranges-last = last
 ranges-from-to = rows from { $from } up to { $to }

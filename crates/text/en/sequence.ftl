@@ -39,7 +39,7 @@ message-change-remove = remove store { $stores }
 message-change-leave-joint = leave the joint state
 
 ## Between a leader and PD
-message-leads = I lead in term { $term }
+message-leads = I am leader in election term { $term }
 message-voters = Voters on stores { $voters }
 message-voters-and-learners = Voters: stores { $voters }. Learners: { $learners }
 message-joint = Changing the voters to stores { $voters }
@@ -56,8 +56,8 @@ message-split-ids = New Region: { $regions }
 message-split-refused = No, you cannot split now
 
 ## Unsafe recovery
-message-report = Report: my log ends at { $index }
-message-forced-report = Report: forced leader, log ends at { $index }
+message-report = Report: my last log entry is { $index }
+message-forced-report = Report: forced to lead, last entry { $index }
 message-no-replica = Report: I have no replica
 message-plan-report = Plan: only send a report
 message-plan-force = Plan: lead without a majority
@@ -96,13 +96,13 @@ message-topic-snapshots = snapshots
 message-topic-lookups = address lookups
 message-topic-recovery = recovery messages
 message-topic-others = other messages
-message-count = { $label } (sent { $count } times)
+message-count = { $label }, sent { $count } times
 message-repeated = sent again and again
 message-repeated-with-fate = sent again and again; { $fate }
-message-count-ongoing = { $label } ({ $count } times so far)
+message-count-ongoing = { $label }, { $count } times so far
 
 ## Why a message had no effect
-message-drop-link-cut = link cut
+message-drop-link-cut = lost: link is cut
 message-drop-fault = dropped by a fault
 message-drop-stopped = store stopped
 message-drop-sender-stopped = sender stopped
@@ -117,7 +117,7 @@ message-drop-no-peer = no replica there
 message-drop-sender-removed = sender is not a member
 message-drop-overlap = another Region has the keys
 message-drop-outdated = order outdated
-message-drop-busy = busy with an earlier plan
+message-drop-busy = store busy with older plan
 message-drop-pd-unavailable = PD unavailable
 message-drop-unknown-store = PD refuses this store
 message-drop-stale = PD rejects it as stale
@@ -164,7 +164,7 @@ sequence-refused-few-stores = Refused: too few stores would remain
 sequence-not-sent = { $sender } does not send
 sequence-not-sent-again = { $sender } stops sending
 sequence-quoted = “{ $label }”
-sequence-undecided = { $actor } has nothing to decide
+sequence-undecided = { $actor } never faces this choice
 sequence-read-all = Read all messages in the lab
 sequence-spoken-note = { $time }, { $words }
 

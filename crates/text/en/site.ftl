@@ -2,7 +2,7 @@
 
 ## Figure
 
-figure-before = { $program } before { $next }
+figure-before = { $program } build before { $next }
 figure-master = Master branch
 figure-proposed = Proposed fix
 figure-unreleased = unreleased
@@ -28,8 +28,8 @@ affected-patch-fixes = { $count ->
    *[other] The newest patch release, { $release }, fixes { $count } of them.
 }
 affected-lts-fixes = { $count ->
-    [0] The newest LTS release, { $release }, fixes none of them.
-   *[other] The newest LTS release, { $release }, fixes { $count } of them.
+    [0] The newest long-term support (LTS) release, { $release }, fixes none of them.
+   *[other] The newest long-term support (LTS) release, { $release }, fixes { $count } of them.
 }
 affected-upgrade-brings = { $count ->
     [one] Upgrading to { $release } exposes you to another incident: { $titles }.
@@ -48,7 +48,7 @@ affected-other-bug = { $count ->
     [one] In this release, the story hits another bug:
    *[other] In this release, the story hits other bugs:
 }
-affected-other-bugs-short = In this release, the failure in this incident also triggers
+affected-other-bugs-short = In your release, the failure in this incident also triggers
 affected-caveat = These results are simulated and cover only these incidents, not all known bugs.
 figure-more = More
 figure-why = Why?
@@ -198,8 +198,8 @@ dial-not-loaded = The pictures could not be downloaded. Move the slider to try a
 real-heading = On a real cluster
 real-reproduced = Bug reproduced on real TiKV and PD
 real-reproduced-short = Bug seen on real TiKV
-real-other-timing = Bug reproduced on real TiKV and PD, with other timing
-real-other-timing-short = Bug seen on real TiKV, with other timing
+real-other-timing = Bug reproduced on real TiKV and PD, with the story’s timing changed
+real-other-timing-short = Bug seen on real TiKV, with the story’s timing changed
 real-modelled = Simulated only, based on the source code
 real-modelled-short = Simulated only
 real-held = Fix confirmed on a real cluster
@@ -225,7 +225,7 @@ real-limits-modelled = This story is simulated only: we have not reproduced its 
 real-method = How we tested, with recordings of the runs
 real-finding = This project found the bug: steps and cause
 real-found-here = Found by this project
-real-legend = “Bug seen on real TiKV”: we reproduced it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release. “With other timing”: the bug appeared only when we changed the timing of the story’s steps. “Simulated only”: the story is based on the source code, and we have not reproduced the bug. ✕ marks a release with the bug, and ✓ marks the releases with the fix. A “Proposed fix” is ours and is in no release. Release numbers that begin with 26 are newer than 8.5.
+real-legend = “Bug seen on real TiKV”: we reproduced it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release. “With the story’s timing changed”: the bug appeared only when we changed the timing of the story’s steps. “Simulated only”: the story is based on the source code, and we have not reproduced the bug. ✕ marks a release with the bug, and ✓ marks the releases with the fix. A “Proposed fix” is ours and is in no release. Release numbers that begin with 26 are newer than 8.5.
 
 ## Glossary
 

@@ -129,6 +129,7 @@ oncall-final = 结业演练
 oncall-final-place = 结业演练 { $place }
 oncall-final-solved = 第一次尝试即通过 { $solved } 个，共 { $all } 个。所有学员的题目相同。
 oncall-alert = 告警：
+oncall-more-alerts = 及另外 { $count } 条告警
 oncall-how-title = 排查入口
 oncall-means = 有 `new-1` 和 `new-2` 两台备用主机。今天无法更换、扩大或清理磁盘。
 oncall-how = 先排查：`alerts`、`tiup cluster display regionscope`、`pd-ctl store`、`pd-ctl operator show`、`pd-ctl config show`、`pd-ctl scheduler show`、`ssh HOST df -h`、`SELECT * FROM information_schema.tiflash_replica;`。输入 `help` 可查看更多命令。然后指出原因。

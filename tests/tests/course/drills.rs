@@ -303,7 +303,7 @@ fn a_start_that_brings_the_stores_back_leaves_the_cause_to_be_named() {
     let mut run = answer(library::load(id).expect("it is listed"), "tiup cluster start prod");
     run.settle_attempt(0);
     assert_eq!(repair_failure(&run), None);
-    assert_eq!(reason(&run), "No cause was named before the repair");
+    assert_eq!(reason(&run), "No cause was named. It must be named before any repair");
 
     run.perform(RunInput::NameCause(id.to_owned()));
 
@@ -329,7 +329,12 @@ fn new_answers_carry_their_cause_and_earlier_ones_need_none() -> Result<()> {
             Assessment::NotSolved,
             "The wrong cause was named: The network is partitioned",
         ),
-        (unnamed, "v2.", Assessment::NotSolved, "No cause was named before the repair"),
+        (
+            unnamed,
+            "v2.",
+            Assessment::NotSolved,
+            "No cause was named. It must be named before any repair",
+        ),
         (earlier, "v2.", Assessment::Solved, ""),
     ] {
         let link = answer_link(&saved(&run), &HandIn::default()).ok().context("it is short")?;

@@ -24,7 +24,7 @@ fn assert_is_disputed(situation: &Situation, nodes: &str) {
     let report = situation.short();
     assert!(
         report.starts_with(
-            "Unknown. `tiup cluster display` and PD disagree about which nodes are up"
+            "Unknown health. `tiup cluster display` and PD disagree about which nodes are up"
         ),
         "{report}"
     );
@@ -66,7 +66,7 @@ fn no_row_is_a_fault_if_tiup_has_reached_no_member() {
 
     let report = cut_off.short();
     assert!(
-        report.starts_with("Unknown. `tiup cluster display` and PD disagree")
+        report.starts_with("Unknown health. `tiup cluster display` and PD disagree")
             && !report.contains('['),
         "{report}"
     );

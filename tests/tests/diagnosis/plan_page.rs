@@ -136,7 +136,7 @@ fn dead_learners_on_a_living_store_are_drawn_dead_and_apart() {
     let members = picture.panels[0].rows().flat_map(|row| &row.members);
     let on_lost_tiflash: Vec<_> = members.filter(|member| member.store.0 == 502).collect();
     assert!(!on_lost_tiflash.is_empty() && on_lost_tiflash.iter().all(|member| member.is_learner));
-    let (broken, healthy) = (marks("stock and 1 more"), marks("item"));
+    let (broken, healthy) = (marks("stock + 1 table"), marks("item"));
     assert!(
         broken.contains(&ReplicaState::Dead) && !broken.contains(&ReplicaState::Learner),
         "{broken:?}"

@@ -62,7 +62,9 @@ fn only_the_learner_and_its_entries_stand_out_in_18458() {
         (Weight::Pale, "dc1"),
         (Weight::Hidden, "Follower"),
     ] {
-        assert!(texts(&drawing, weight).contains(&text), "{text} is not {weight:?}");
+        // "Dead replica" is shortened where it does not fit.
+        let is_text = |drawn: &&str| drawn.trim_end_matches(" replica") == text;
+        assert!(texts(&drawing, weight).iter().any(is_text), "{text} is not {weight:?}");
     }
 }
 

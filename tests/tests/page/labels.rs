@@ -251,7 +251,11 @@ fn the_bar_of_pd_says_what_it_still_thinks_after_a_failure_and_after_a_repair() 
         let mut play = Play::after(&lines);
         for zoom in BOTH_DISTANCES {
             let texts = play.texts(zoom);
-            assert!(texts.contains(&format!("PD still thinks: {belief}")), "{lines}: {texts}");
+            let label = match belief {
+                "Disconnected" => "Disconnected: no report yet".to_owned(),
+                _ => format!("PD still thinks: {belief}"),
+            };
+            assert!(texts.contains(&label), "{lines}: {texts}");
             assert!(!texts.contains("All stores are Up"), "{lines}: {texts}");
             assert!(!texts.contains("in PD") && !texts.contains("| low space"), "{lines}: {texts}");
         }
@@ -277,7 +281,7 @@ fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes()
     assert!(play.texts(CLOSE).contains("Region 60 | of table stock"), "{}", play.texts(CLOSE));
     // The table `orders` has an index too, but no TiFlash replica.
     let texts = play.texts(ZoomLevel::Cluster);
-    assert_eq!(texts.matches("index, not on TiFlash").count(), 1, "{texts}");
+    assert_eq!(texts.matches("index data: TiKV only").count(), 1, "{texts}");
 }
 
 #[test]

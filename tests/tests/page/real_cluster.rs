@@ -94,7 +94,10 @@ mod slow {
         let labels = [texts_after(&file, "\"real-long"), texts_after(&file, "\"real-short")];
         let labels = labels.concat();
         assert_eq!(labels.len(), 6, "above the story, in a frame, and on the closing slide");
-        assert!(labels.iter().all(|label| label.ends_with(", with other timing")), "{labels:?}");
+        assert!(
+            labels.iter().all(|label| label.ends_with(", with the story’s timing changed")),
+            "{labels:?}"
+        );
         let limits = texts_after(&file, "\"real-limits")[0];
         assert!(limits.ends_with("The fix is simulated only."), "{limits}");
     }

@@ -265,7 +265,11 @@ fn a_look_line_selects_the_messages_and_is_written_again() {
         let drawing = step.drawing(size, Lang::En);
         assert!(drawing.texts().any(|text| text == "Vote for me in term 7"));
         assert!(drawing.texts().any(|text| text.contains(route)));
-        assert!(drawing.summary.contains("to PD: I lead in term 7"), "{}", drawing.summary);
+        assert!(
+            drawing.summary.contains("to PD: I am leader in election term 7"),
+            "{}",
+            drawing.summary
+        );
         assert_eq!(faults_of_layout(&drawing), [""; 0]);
     }
 }

@@ -101,7 +101,10 @@ fn the_repair_brings_the_replica_back_and_leaves_the_fixed_release_alone() {
         let sides = drawings(&run, 4);
         for side in &sides {
             assert_shows(side, &["100%", "New learner", "so I replaced it"], pause);
-            assert!(side.texts().all(|text| text != "502" && text != "Dead"), "pause {pause}");
+            assert!(
+                side.texts().all(|text| text != "502" && !text.starts_with("Dead")),
+                "pause {pause}"
+            );
         }
         assert!(learner.is_some() && learner_in_fixed(&run) == learner, "pause {pause}");
     }

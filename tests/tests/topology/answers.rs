@@ -43,8 +43,8 @@ fn three_zones_survive_any_one() {
          If two machines fail, for example kv-a1 and kv-b1, some rows become unavailable."
     );
     let expected = [
-        "Any one machine | ✓ All rows available | ✓ Works | ✓ Works",
-        "Any one zone | ✓ All rows available | ✓ Works | ✓ Works",
+        "Any one machine | ✓ All rows available | ✓ Stays up | ✓ Stays up",
+        "Any one zone | ✓ All rows available | ✓ Stays up | ✓ Stays up",
         "Any two machines | ✕ Some rows unavailable, for example if kv-a1 and kv-b1 fail \
          | ✕ Stops, for example if pd-a1 and pd-b1 fail \
          | ✕ Stops, for example if kv-b1 and flash-a1 fail",
@@ -116,7 +116,7 @@ tikv_servers:\n"
          TiKV and PD survive the loss of any one machine."
     );
     let expected = [
-        "Any one machine | ✓ All rows available | ✓ Works",
+        "Any one machine | ✓ All rows available | ✓ Stays up",
         "Any one rack | ✓ All rows available | ? Not known, the rack of some PD nodes is not given",
         "Any one dc | ✓ All rows available | ? Not known, the dc of some PD nodes is not given",
         "Any one zone | ✕ All rows unavailable, only if zone east fails \
@@ -130,7 +130,7 @@ fn tidb_has_a_column_and_stops_the_cluster_like_the_others() {
     let tidb = "tidb_servers: [{ host: kv-b1.pay.example }, { host: kv-b2.pay.example }]";
     let file = three_zones(2) + tidb;
     assert!(answer(&file).starts_with("If zone b fails, no TiDB server is left"));
-    assert!(rows(&file)[1].ends_with("| ✓ Works | ✕ Stops, only if zone b fails"));
+    assert!(rows(&file)[1].ends_with("| ✓ Stays up | ✕ Stops, only if zone b fails"));
 
     let unplaced = three_zones(2) + "tidb_servers: [{ host: sql-1 }, { host: sql-2 }]";
     assert!(answer(&unplaced).starts_with(
@@ -198,8 +198,8 @@ fn a_disk_is_part_of_its_machine() {
     let stores: Vec<(&str, &str)> = labels.iter().map(|(host, own)| (&**host, &**own)).collect();
     let file = with_stores("host, disk", &stores);
     let expected = [
-        "Any one disk | ✓ All rows available | ✓ Works",
-        "Any one machine | ✓ All rows available | ✓ Works",
+        "Any one disk | ✓ All rows available | ✓ Stays up",
+        "Any one machine | ✓ All rows available | ✓ Stays up",
     ];
     assert_eq!(rows(&file)[..2], expected);
     assert_eq!(check(&file).notes(Lang::En), [""; 0]);

@@ -23,7 +23,7 @@ fn check(file: &str) -> TopologyCheck {
     TopologyCheck::from_file(Topology::parse(file).expect("the topology is valid"))
 }
 
-/// Each row of a table with its cells, such as `Any one zone | ✓ All rows available | ✓ Works`.
+/// Each row of a table with its cells, as in `Any one zone | ✓ All rows available | ✓ Stays up`.
 fn table(survival: &Survival) -> Vec<String> {
     let mut lines = Vec::new();
     for row in &survival.rows {

@@ -124,7 +124,7 @@ fn beside_a_running_cluster_a_topology_only_places_pd() {
     // The topology's twelve stores do not count.
     let mut planner = planner(&[&running, &three_zones(4)]);
     let page = html(&planner);
-    assert!(page.contains("✓ Works") && !page.contains("kv-a4"), "{page}");
+    assert!(page.contains("✓ Stays up") && !page.contains("kv-a4"), "{page}");
 
     for file in [planner.live(), planner.failure_run("cell:3:1"), planner.ticket()] {
         assert!(

@@ -5,7 +5,7 @@ use view::Lang;
 
 use super::{check, table};
 
-const GREEN: &str = "Any one machine | ✓ All rows available | ✓ Works";
+const GREEN: &str = "Any one machine | ✓ All rows available | ✓ Stays up";
 
 fn with_setting(setting: &str) -> String {
     three_zones(2).replace("  pd:\n", &format!("  pd:\n    {setting}\n"))
@@ -51,7 +51,7 @@ fn a_setting_that_could_turn_a_cell_red_makes_it_unknown_and_leaves_red_cells_re
             rows[0],
             format!(
                 "Any one machine | ? Not known, RegionScope cannot predict the effect of \
-             `{name}` | ✓ Works"
+             `{name}` | ✓ Stays up"
             )
         );
         assert!(rows[2].starts_with("Any two machines | ✕"), "{rows:?}");

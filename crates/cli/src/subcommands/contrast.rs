@@ -197,7 +197,7 @@ fn evidence_line(run: &Run) -> Option<String> {
     }
     Some(match Evidence::from_scenario(run.scenario())?.reproduction() {
         Some(claim) => {
-            let timing = if claim.has_other_timing { ", with other timing" } else { "" };
+            let timing = if claim.has_other_timing { ", with changed timing" } else { "" };
             let programs = claim.programs.get(Lang::En);
             format!("The bug was reproduced on a real cluster{timing}: {programs}.")
         }

@@ -33,8 +33,8 @@ pub(crate) struct Options {
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
-    /// Also exit with 1 if a command is refused unexpectedly, a `wait until` times out, an
-    /// invariant is broken, or RegionScope does not know the release
+    /// Also exit with 1 on a warning. Warnings are: an unexpected refusal of a scenario's command,
+    /// a `wait until` that times out, a failed self-check of the simulator, an unknown release
     #[arg(long)]
     strict: bool,
     /// Also print the logs of TiKV, PD and TiDB

@@ -55,7 +55,7 @@ fn one_line_says_whether_the_bug_of_an_incident_was_reproduced() {
     let reproduced = "The bug was reproduced on a real cluster: PD 8.5.5; TiKV 8.5.8.";
     let modelled = "The bug is simulated only. We have not reproduced it on a real cluster.";
     assert_eq!(line("pd-10350").as_deref(), Some(reproduced));
-    assert!(line("pd-10924").is_some_and(|line| line.contains("cluster, with other timing: PD")));
+    assert!(line("pd-10924").is_some_and(|line| line.contains("cluster, with changed timing: PD")));
     assert_eq!(line("pd-5044").as_deref(), Some(modelled));
     assert_eq!(line("scale-in.scn"), None);
 }
@@ -113,7 +113,7 @@ mod slow {
                     assert!(report.contains(source), "{id} does not name {source}:\n{report}");
                 }
             }
-            assert!(report.contains("first decided that at"), "{id}:\n{report}");
+            assert!(report.contains("first made this choice at"), "{id}:\n{report}");
         }
     }
 

@@ -161,7 +161,13 @@ impl ReportPage<'_> {
         let fault = if *hit > 0 {
             let number = text!(lang, "plan-page-unavailable-of", hit, all = regions);
             let short = format!("✕ {hit}/{regions}");
-            Some((Grade::Broken, vec![self.qualify_count(row, number.clone()), number, short]))
+            let mut wordings = vec![
+                self.qualify_count(row, number),
+                self.qualify_count(row, short.clone()),
+                short,
+            ];
+            wordings.dedup();
+            Some((Grade::Broken, wordings))
         } else {
             row.finding.map(|code| {
                 let is_outage = code.severity() == Severity::Unavailable;

@@ -341,8 +341,15 @@ impl<'a> Summary<'a> {
     fn add_omissions(&mut self, minor: &[Topic<'_>]) {
         let Summary { report, lang, .. } = *self;
         if !minor.is_empty() {
-            let findings = self.tags(minor.iter().flat_map(Topic::findings));
-            self.lines.add(NO_INDENT, LineStyle::Prose, text!(lang, "summary-minor", findings));
+            // A single finding has room for its name. Several names would not fit the screen.
+            let all: Vec<&Finding> = minor.iter().flat_map(Topic::findings).collect();
+            let line = if let [only] = all[..] {
+                let findings = format!("{} {}", lang.text(only.code.name_key()), self.tag(only));
+                text!(lang, "summary-minor", findings)
+            } else {
+                text!(lang, "summary-minor-codes", findings = self.tags(all.into_iter()))
+            };
+            self.lines.add(NO_INDENT, LineStyle::Prose, line);
         }
 
         let mut subjects = Vec::new();

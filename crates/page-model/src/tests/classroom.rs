@@ -606,7 +606,7 @@ fn editor_makes_a_lesson_from_a_run_and_keeps_the_earlier_text() {
     assert_eq!(findings(&mut model), [], "the example is a good lesson");
     let wrong = EXAMPLE.replace("    wait 15s", "    wait soon");
     send(&mut model, EditorMsg::Input(wrong.clone()).into());
-    assert_eq!(editor(&model).problems(Lang::En)[0].0, 12);
+    assert_eq!(editor(&model).problems(Lang::En)[0].0, 13);
 
     let fragment = run.runs.saved_run().to_link();
     let address = Address { query: "?page=write".into(), fragment, ..Address::default() };

@@ -322,7 +322,10 @@ plan-page-unavailable = { $count ->
 plan-page-available = every Region has its majority
 plan-page-unavailable-of = { $hit } of { $all } unavailable
 plan-page-failed-list = Failed stores:
-plan-page-and-more = { $name } and { $more } more
+plan-page-and-more = { $more ->
+    [one] { $name } and { $more } more table
+   *[other] { $name } and { $more } more tables
+}
 plan-page-it-gives = { $count ->
     [one] Starting the marked store would give { $count } Region its majority back.
    *[other] Starting the marked store would give { $count } Regions their majority back.
@@ -355,7 +358,10 @@ plan-page-writes-may-be-lost = last writes may be lost
 plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
 plan-page-has-finding = △ See below
 plan-page-tick = Switch a store off or on to see what would change if it failed or came back.
-plan-page-more-tables = { $table } and { $count } more
+plan-page-more-tables = { $count ->
+    [one] { $table } + { $count } table
+   *[other] { $table } + { $count } tables
+}
 plan-page-each = { $number } each
 plan-page-in-total = { $number } in total
 plan-page-live = Open in the lab

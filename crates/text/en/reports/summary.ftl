@@ -27,7 +27,7 @@ loss-at-least = { $count ->
    *[other] at least { $count } Regions
 }
 leaderless-regions = PD knows no leader for { $regions }, which may be unavailable
-leaderless-unheard = PD has not heard from the stores that lead { $regions }, which may be unavailable
+leaderless-unheard = PD has not heard from the stores that lead { $regions }. Those Regions may be unavailable
 leaderless-ranges = { $count ->
     [one] PD knows no leader for one range of keys, which may be unavailable
    *[other] PD knows no leader for { $count } ranges of keys, which may be unavailable
@@ -99,6 +99,7 @@ next-more-steps = That alone is not enough. Follow all steps. To print them, dia
 
 summary-problems = Problems with the files:
 summary-minor = Also found: { $findings }
+summary-minor-codes = Codes of other findings: { $findings }
 summary-unchecked = Not checked: { $subjects }
 summary-needed = { $subject } (needed for a verdict)
 summary-full = `--full` prints the evidence.

@@ -37,7 +37,7 @@ survival-regions-unavailable = { $count ->
     [one] One Region
    *[other] { $count } Regions
 } unavailable
-survival-works = Works
+survival-works = Stays up
 survival-stops = Stops
 survival-stops-for-regions = Stops for { $count ->
     [one] one Region

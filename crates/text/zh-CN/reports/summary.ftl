@@ -87,6 +87,7 @@ next-more-steps = 只做这些还不够，请完成全部步骤。加上 `{ $fla
 
 summary-problems = 文件的问题：
 summary-minor = 其他诊断项：{ $findings }
+summary-minor-codes = 其他诊断项的代码：{ $findings }
 summary-unchecked = 未检查：{ $subjects }
 summary-needed = { $subject }（判断状态所必需）
 summary-full = `--full` 会输出全部依据。

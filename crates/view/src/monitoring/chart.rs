@@ -130,13 +130,21 @@ impl ChartData {
         };
         sentences.extend(note.clone());
 
+        // The text stands in for an empty chart, whose title alone does not say what it counts.
+        let meaning = lang.text(self.meaning);
+        let heading = if lines.is_empty() {
+            format!("{} ({meaning})", self.title)
+        } else {
+            self.title.to_owned()
+        };
+
         Chart {
             title: self.title,
-            meaning: lang.text(self.meaning),
+            meaning,
             top: format_value(Some(top)),
             lines,
             note,
-            alt_text: format!("{}: {}", self.title, sentences.join("; ")),
+            alt_text: format!("{heading}: {}", sentences.join("; ")),
         }
     }
 

@@ -58,7 +58,7 @@ pub struct Dashboard {
 }
 
 impl Dashboard {
-    /// The text alternatives of the charts that have no line, as in "Region health: All zero".
+    /// The text alternatives of the charts that have no line. Each says why it is empty.
     pub fn empty_chart_notes(&self) -> impl Iterator<Item = &str> {
         let charts = self.pd_charts.iter().chain([&self.latency, &self.errors]);
         charts.filter(|chart| chart.is_empty()).map(|chart| chart.alt_text.as_str())

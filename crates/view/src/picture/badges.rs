@@ -351,6 +351,7 @@ pub fn fault_badge(badge: FaultBadge, naming: Naming<'_>) -> Vec<String> {
                 && ms >= MIN_SLOW_DELAY_MS
             {
                 wordings[0] = text!(naming, "picture-link-slow-to", store);
+                wordings.insert(0, text!(naming, "picture-link-has-slow-to", store));
             }
             wordings
         }

@@ -98,7 +98,7 @@ mod tests {
                 ("TiFlash replica missing", "shop.a, shop.b".to_owned()),
             ]
         );
-        let worst = ("lost writes", "shop.b (12) and 1 more".to_owned());
+        let worst = ("lost writes", "shop.b (12) and 1 more table".to_owned());
         assert_eq!(describe_harms(&tables, 1, Lang::En)[0], worst);
         assert!(describe_harms(&[], 9, Lang::En).is_empty());
     }

@@ -3,6 +3,7 @@
 
 use course::hidden::PARTITION_CAUSE;
 use scenario::Attempt;
+use text::text;
 use yew::{Callback, Html, classes, html};
 
 use super::dealing::skipped_fold;
@@ -92,13 +93,17 @@ fn after_debrief(model: &Model, state: &DrillState, send: &Callback<Msg>) -> Htm
 
 /// The symptoms in the ticket: the most severe alert with the number of others, and a pasted query.
 fn symptoms(model: &Model, DrillSymptoms { alerts, ticket_query: pasted }: &DrillSymptoms) -> Html {
+    let lang = model.choices.lang;
     html! {
         <div class="opening" data-testid="opening">
             if let Some(most_severe) = alerts.first() {
                 <p>
-                    <strong>{ model.choices.lang.text("oncall-alert") }</strong>{ " " }
+                    <strong>{ lang.text("oncall-alert") }</strong>{ " " }
                     <code>{ *most_severe }</code>
-                    if alerts.len() > 1 { { format!(" +{}", alerts.len() - 1) } }
+                    if alerts.len() > 1 {
+                        { " " }
+                        { text!(lang, "oncall-more-alerts", count = alerts.len() - 1) }
+                    }
                 </p>
             }
             if let Some((query, answer)) = pasted {

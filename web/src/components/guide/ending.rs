@@ -74,7 +74,7 @@ fn first_act_releases(props: &ChartProps) -> Html {
     let questions =
         Comparison::for_first_act().question_views(&first_act, &first_act.releases, lang);
     let cause = lang.text("releases-of-first-cause");
-    let question = questions[0].text.clone();
+    let question = lang.text("releases-with-first-cause");
     let answer = questions[0].summary.clone();
     // Chinese has no spaces between sentences.
     let space = if lang == Lang::Zh { "" } else { " " };
@@ -87,7 +87,7 @@ fn first_act_releases(props: &ChartProps) -> Html {
     });
     html! {
         <>
-            <p class="tour-releases"><b>{ cause }{ space }{ question }</b>{ space }{ answer }</p>
+            <p class="tour-releases"><b>{ question }</b>{ space }{ answer }</p>
             <Fold title={lang.text("releases-open")} content={chart} />
         </>
     }

@@ -516,6 +516,10 @@ fn symbol_wordings(pen: &Pen<'_>, member: &RowMember) -> Vec<String> {
     } else if replica_labels::leads_some(member) {
         let count = member.leader_count;
         vec![text!(lang, "picture-leads", count), text!(lang, "picture-leads-short", count)]
+    } else if member.state == ReplicaState::StrandedLeader && !member.is_stalled {
+        // "No majority" would suggest that the Regions without this symbol have one.
+        let keys = ["picture-stranded", "picture-stalled", "picture-stalled-short"];
+        keys.map(|key| lang.text(key).to_owned()).to_vec()
     } else {
         let is_renewed = false;
         replica_labels::role(member, is_renewed, lang)

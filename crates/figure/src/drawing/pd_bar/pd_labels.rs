@@ -212,17 +212,20 @@ pub(crate) fn store_status(
 
 /// The wordings of something that PD still believes, from "PD still thinks: Up" to "Up?".
 fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
+    // A new leader of PD shows stores as Disconnected that never were, so "still" would be wrong.
+    let awaits_heartbeat = matches!(belief, PdBelief::Status(StoreStatus::Disconnected));
     let belief = match belief {
         PdBelief::Status(status) => status.name(),
         PdBelief::LowSpace => lang.text("picture-low-space"),
         PdBelief::DownPeer => lang.text("picture-down-peer"),
         PdBelief::PendingPeer => lang.text("picture-pending-peer"),
     };
-    vec![
-        text!(lang, "picture-still-thinks", belief),
-        text!(lang, "picture-still-thinks-short", belief),
-        format!("{belief}?"),
-    ]
+    let longest = if awaits_heartbeat {
+        text!(lang, "picture-no-heartbeat-yet", belief)
+    } else {
+        text!(lang, "picture-still-thinks", belief)
+    };
+    vec![longest, text!(lang, "picture-still-thinks-short", belief), format!("{belief}?")]
 }
 
 /// The wordings of a store's entry in PD's list of a Region's members, if PD has an outdated belief

@@ -30,10 +30,10 @@ pub(crate) fn role(member: &RowMember, is_renewed: bool, lang: Lang) -> Vec<Stri
         ReplicaState::Joint => &["picture-joint"],
         ReplicaState::CutOff => &["picture-unreached"],
         ReplicaState::Pending => &["picture-pending"],
-        ReplicaState::Stray => &["picture-stray"],
+        ReplicaState::Stray => &["picture-stray", "picture-stray-short"],
         ReplicaState::Down => &["picture-down"],
         ReplicaState::Stopped => &["picture-stopped"],
-        ReplicaState::Dead => &["picture-dead"],
+        ReplicaState::Dead => &["picture-dead", "picture-dead-short"],
     };
     texts(keys, lang)
 }
