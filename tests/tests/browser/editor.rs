@@ -2,7 +2,7 @@
 
 use anyhow::{Context, Result, ensure};
 use tests::browser::Browser;
-use tests::keys::{PAGE_DOWN, PAGE_UP};
+use tests::keys::{ESCAPE, PAGE_DOWN, PAGE_UP};
 use tests::page::{ensure_no_errors, wait_for_text};
 
 use crate::access::Axe;
@@ -64,6 +64,11 @@ fn a_story_with_a_problem_is_shared_only_after_its_fix_and_deleting_asks() -> Re
     let choose_step_2 = "const list = document.getElementById('task-from');
         list.selectedIndex = 1;
         list.dispatchEvent(new Event('change', { bubbles: true }));";
+    browser.execute(choose_step_2, &[])?;
+    browser.test_id("confirm-edit")?;
+    browser.press(ESCAPE)?;
+    ensure!(browser.count(&id("confirm-edit"))? == 0, "Escape leaves the question open");
+
     browser.execute(choose_step_2, &[])?;
     browser.test_id("confirm-edit")?.click()?;
     let chosen = "return document.getElementById('task-from').selectedOptions[0].text";
