@@ -62,6 +62,7 @@ problem-empty = the command is empty; `help` lists all commands
 problem-expected = expected { $what }, but found `{ $found }`
 problem-expected-more = expected { $what }, but the line ends here
 problem-no-message = there is no message type `{ $word }`; available: { $kinds }
+problem-no-named-store = this cluster has no store `{ $word }`; use the name or ID of one of its stores
 problem-too-large = `{ $number }` is too large
 problem-twice = { $what } is specified twice
 problem-invisible = the invisible character { $code } is not allowed

@@ -54,6 +54,7 @@ problem-empty = 未输入任何内容；`help` 可列出所有命令
 problem-expected = 此处应为{ $what }，而不是 `{ $found }`
 problem-expected-more = 此处应为{ $what }，但命令已结束
 problem-no-message = 没有名为 `{ $word }` 的消息；可用的有 { $kinds }
+problem-no-named-store = 本集群没有名为 `{ $word }` 的 store；请使用本集群中某个 store 的名称或 ID
 problem-too-large = `{ $number }` 过大
 checked-against = 已与真实的 PD 对照：8.5.2 和 8.5.7 的 400 次恢复过程一致，6.5.12 至 8.5.7 中 pd-ctl 的 451 条回答一致。
 jq-missing = jq 加载失败。请检查网络后重试。

@@ -96,7 +96,9 @@ impl NodeNames {
             (_, Some(syntax)) if syntax.tool() == CommandTool::Simulator => {
                 match lookup::parse_command(&mut words, &[syntax], false) {
                     Ok(request) => Ok(vec![request]),
-                    Err(later) if later.column > error.column => Err(later),
+                    Err(later) if later.column > error.column => {
+                        Err(self.with_names_expected(later))
+                    }
                     Err(_) => Err(self.with_names_expected(error)),
                 }
             }
@@ -115,7 +117,13 @@ impl NodeNames {
             && has_names
             && word.contains(char::is_alphabetic)
         {
+            // A word with a comma is a faulty list, not a mistyped name.
+            let is_unknown = !word.contains(',') && self.store(word).is_none();
             match *key {
+                "expect-store" | "expect-stores" if is_unknown => {
+                    let word = word.clone();
+                    error.problem = Problem::NoNamedStore(word);
+                }
                 "expect-store" => *key = "expect-named-store",
                 "expect-stores" => *key = "expect-named-stores",
                 _ => {}

@@ -86,6 +86,8 @@ pub enum Problem {
     },
     /// No message between peers has this name.
     NoMessage(String),
+    /// The cluster's stores have names, but none has this one.
+    NoNamedStore(String),
     /// The real tool has this command, but the simulation does not. Holds the nearest simulated
     /// command.
     NotModelled(String),
@@ -260,6 +262,7 @@ impl Problem {
             Self::NoMessage(word) => {
                 text!(lang, "problem-no-message", word, kinds = message_kinds())
             }
+            Self::NoNamedStore(word) => text!(lang, "problem-no-named-store", word),
             Self::TopologySection(section) => text!(lang, "problem-topology-section", section),
             Self::NotModelled(nearest) => text!(lang, "problem-not-modelled", nearest),
             Self::TooLarge { number, most } => {

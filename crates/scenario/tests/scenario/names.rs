@@ -61,7 +61,10 @@ fn hosts_and_groups_are_recorded_as_ids() {
         ("stop zone c", "as in `zone a`"),
         ("stop rack r1", "as in `rack a/r1`"),
         ("stop kv-z9", "a machine or a group (such as a zone) of this cluster"),
-        ("start store kv-a9", "names or IDs of this cluster’s stores"),
+        ("start store kv-a9", "this cluster has no store `kv-a9`"),
+        ("start store kv-a9,kv-a1", "this cluster has no store `kv-a9`"),
+        ("start store kv-a1,kv-a9", "this cluster has no store `kv-a9`"),
+        ("start store kv-a1,", "names or IDs of this cluster’s stores"),
         ("stop kv-a1 now", "but found `now`"),
         ("pd-ctl store delete kv-a1", "should be a number"),
     ] {
