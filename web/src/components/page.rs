@@ -178,9 +178,9 @@ fn announcement(model: &Model) -> String {
         } else {
             Some(verdict.finding_text(lang))
         };
-        let finding = finding.map(|finding| format!("{finding}. ")).unwrap_or_default();
+        let finding = finding.map(|finding| format!(" ({finding})")).unwrap_or_default();
         format!(
-            "{}: {}. {finding}",
+            "{}: {}{finding}. ",
             model.state().cluster_name(index),
             view::judgement::health_text(verdict.health, lang)
         )
