@@ -66,7 +66,7 @@ fn verdict_without_reason(drawing: &Drawing) -> Option<String> {
     // The summary has the full reason, and the picture either that or a short one.
     let (_, health) = verdict.split_once(' ')?;
     let full = drawing.summary.rsplit(&format!("{health}: ")).next()?.trim_end_matches('.');
-    let of_links = ["cut off from PD", "a link is cut", "messages dropped", "messages delayed"];
+    let of_links = ["cut off from PD", "network link cut", "messages dropped", "messages delayed"];
     let of_findings = Code::ALL.iter().map(|code| short_reason(*code, Lang::En));
     let mut reasons = of_findings.chain(of_links).chain([full]);
     let words = drawing.texts().collect::<Vec<_>>().join(" ");

@@ -101,4 +101,5 @@ rule-other-site = With DR Auto-Sync, a write must also reach the other site. Wri
 rule-queries = A query on TiFlash fails if no replica answers, or if a replica lags for too long. Writes need only TiKV.
 rule-tiflash-replica = A TiFlash replica needs a learner in each Region of its table. Queries can use it only after TiDB has seen all those learners.
 rule-scale-in = A store is fully scaled in (state Tombstone) only once PD has moved all its replicas.
-rule-writes-go-on = A Region takes writes while most of its voters work.
+rule-writes-go-on = A Region accepts writes as long as a majority of its voting replicas work.
+rule-pd-goes-on = PD keeps working as long as a majority of its nodes are running.

@@ -1,7 +1,7 @@
 # What an outage of writes has cost: on the timeline, in the narrator's words, and in lists.
 
 cost-one-region = Region { $region }
-cost-regions = { $count } of { $total } Regions in use
+cost-regions = { $count } of the { $total } Regions in use
 cost-up-to = up to { $length }
 cost-ended = { $effect ->
     [impossible] Writes to { $regions } were impossible for { $length }
@@ -16,7 +16,7 @@ cost-lasting = { $effect ->
 cost-several = Writes were interrupted { $count } times, for { $length } in all
 cost-short = The outage lasted { $length }
 
-cost-brief = Of these Regions, { $count } recovered within { $length }.
+cost-brief = Writes to { $count } of the affected Regions resumed within { $length }.
 cost-no-clients = The simulation sent no writes.
 cost-delay = TiDB retried, so the app saw a delay and no error.
 cost-delay-so-far = The app sees a delay, and no error yet.
@@ -33,9 +33,9 @@ cost-simulated = { $details } Times are simulated.
 
 cost-outcome = { $clause } (simulated).
 cost-outcome-copying = { $clause } (simulated; copying real data takes longer).
-cost-heading = What it cost (times are simulated)
-cost-entry = { $clause }, from { $time }. { $details }
-cost-beside-downtime = The downtime above is counted from the start of your task and includes tables that nobody writes to. Each outage below is counted from the failure to the first successful write.
+cost-heading = Impact on writes (times are simulated)
+cost-entry = { $clause }. The outage began at { $time } on the timeline. { $details }
+cost-beside-downtime = The row “Downtime” counts from the start of your task and covers all tables, even idle ones. The times below count from the failure itself until a write succeeds.
 cost-in-release = { $release }: { $text }
 
 cost-so-far = { $length } so far

@@ -94,7 +94,7 @@ reason-rule = rule not met
 reason-slow = a store is slow
 reason-network = network fault
 reason-cut-from-pd = cut off from PD
-reason-cut = a link is cut
+reason-cut = network link cut
 reason-dropped = messages dropped
 reason-delayed = messages delayed
 reason-blacklisted = store blacklisted
@@ -157,7 +157,7 @@ guide-stopped-voters = the stopped voters
 now-healthy = A Region is a slice of a table. Its leader takes each write and copies it to the other stores.
 now-vanished = That Region no longer exists, so the picture shows the whole cluster.
 now-hopeless = Unsafe recovery needs at least one surviving TiKV store.
-now-no-majority = A write needs a majority of the voters.
+now-no-majority = A write needs a majority of the voting replicas.
 now-all-lost = { $count ->
     [one] { $sentence } Each release lost { $count } write.
    *[other] { $sentence } Each release lost { $count } writes.

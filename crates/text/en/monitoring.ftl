@@ -8,19 +8,19 @@ expect-alert = the name of an alert rule, such as `TiKV_server_is_down`
 alerts = Alerts
 alerts-none = No alert is firing.
 alerts-unknown = There is no monitoring data for this moment.
-alerts-pending = Alerts that will fire if their condition lasts a minute: { $names }
+alerts-pending = Pending alerts: { $names }. Each fires once its condition has lasted a minute.
 alerts-value = value
 alerts-facts = { $nodes } · since { $time }
 monitoring-more = { $more } more
 
 chart-stores = according to PD
-chart-regions = affected Regions
+chart-regions = Regions with a problem
 chart-leaders = according to PD
 chart-latency = 99th percentile
 chart-errors = failed statements per minute
 chart-line = { $label } is now { $now } and has ranged from { $lowest } to { $highest }
 chart-no-data = No data
-chart-all-zero = All counts are 0
+chart-all-zero = None in this period
 
 alert-store-is-down = The node's port accepts no connection. Check its process, its machine and its log.
 alert-pd-is-down = The port of this PD member accepts no connection. PD needs a majority of its members: check `pd-ctl health`.

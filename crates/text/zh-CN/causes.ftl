@@ -89,3 +89,4 @@ rule-queries = 没有 TiFlash 副本应答，或有副本落后太久时，TiFla
 rule-tiflash-replica = 表的一个 TiFlash 副本，由该表每个 Region 的一个 Learner 组成，TiDB 确认全部就绪后才能使用。
 rule-scale-in = PD 迁走 store 上的全部副本后，缩容才会完成（状态变为 Tombstone）。
 rule-writes-go-on = 只要多数 Voter 正常，Region 就能写入。
+rule-pd-goes-on = 只要多数 PD 节点在运行，PD 就能继续工作。

@@ -186,6 +186,7 @@ oncall-wait-is-simulated = 以 `wait` 开头的行用于让模拟时间流逝，
 oncall-repaired = 目标已达成，且没有违反任何规则
 oncall-repaired-only = 未完成：修复有效，但没有指出正确的原因
 oncall-downtime = 不可写时长
+oncall-downtime-unsolved = 目前为 { $time }（尚未解决）
 oncall-lost = 丢失的写入
 oncall-lost-unknown = 未知
 oncall-empty-regions = 数据全部丢失的 Region

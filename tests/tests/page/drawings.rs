@@ -182,7 +182,7 @@ mod slow {
         let [.., lookups, ending] = &story.steps[..] else { panic!("it has nine steps") };
 
         for (step, words) in [
-            (ending, "PD lists store states"),
+            (ending, "PD lists the stores"),
             (ending, "No record"),
             (ending, "did not remove the dead learner"),
             (ending, "stock ✕ TiFlash"),

@@ -207,7 +207,7 @@ mod slow {
                     DrawingKind::OneRegion => &["lists the members"],
                     DrawingKind::KeyRanges => &["PD lists"],
                     DrawingKind::Lookup => &["address"],
-                    DrawingKind::WholeCluster => &["lists store states"],
+                    DrawingKind::WholeCluster => &["lists the stores"],
                 };
                 for format in SceneFormat::ALL {
                     assert_drawn(played, format, expected);

@@ -48,8 +48,9 @@ fn an_alert_is_pending_for_a_minute_and_ends_with_its_cause() {
     rig.cluster.advance(Millis(75 * SECOND));
     assert_eq!(
         alerts_answer(&rig),
-        "No alert is firing.\nAlerts that will fire if their condition lasts a minute: \
-         TiFlash_server_is_down, PD_cluster_lost_connect_store_nums"
+        "No alert is firing.\nPending alerts: \
+         TiFlash_server_is_down, PD_cluster_lost_connect_store_nums. \
+         Each fires once its condition has lasted a minute."
     );
     rig.wait(1);
     let answer = alerts_answer(&rig);
@@ -142,7 +143,7 @@ fn a_lost_majority_shows_as_errors_and_retries() {
     let mut rig = started("store 1,2,3 tikv\ntable test.t regions 60\n");
     rig.ask("load all 6/min");
     rig.wait(15 * SECOND);
-    assert_eq!(legend(&dashboard(&rig).errors), ["All counts are 0"]);
+    assert_eq!(legend(&dashboard(&rig).errors), ["None in this period"]);
     rig.ask("stop store 1,2");
     rig.wait(130 * SECOND);
     assert_eq!(legend(&dashboard(&rig).errors), ["ERROR 9005 60"]);

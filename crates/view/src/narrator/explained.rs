@@ -55,7 +55,7 @@ pub(super) fn statement(
     let told_cause = if is_outage && causes.len() > 1 { None } else { causes.first() };
     let consequence = told_cause
         .and_then(|cause| effect(cause, lang))
-        .unwrap_or_else(|| rule(&found.harm, lang).to_owned());
+        .unwrap_or_else(|| rule(&found.harm, told_cause, lang).to_owned());
 
     // The headline may have said a cause already, in the words for the last action.
     let mut untold = causes.to_vec();
@@ -135,8 +135,9 @@ pub(super) fn effect(cause: &Cause, lang: Lang) -> Option<String> {
     Some(lang.text(key).to_owned())
 }
 
-/// The rule by which any cause leads to a kind of harm.
-fn rule(harm: &Harm, lang: Lang) -> &'static str {
+/// The rule by which a cause leads to a kind of harm.
+fn rule(harm: &Harm, cause: Option<&Cause>, lang: Lang) -> &'static str {
+    let is_about_pd = matches!(cause, Some(Cause::PdMembersLost(_) | Cause::PdMembersStopped(_)));
     lang.text(match harm {
         Harm::DataLost => "now-hopeless",
         Harm::Recovering => "rule-recovery",
@@ -156,6 +157,7 @@ fn rule(harm: &Harm, lang: Lang) -> &'static str {
         Harm::Behind(_) => "now-behind",
         Harm::Unreported(_) => "now-unreported",
         Harm::ScaleIn { .. } => "rule-scale-in",
+        Harm::Degraded(_) if is_about_pd => "rule-pd-goes-on",
         Harm::FewVoters { .. } | Harm::AbsentReplicas { .. } | Harm::Degraded(_) => {
             "rule-writes-go-on"
         }
@@ -207,7 +209,7 @@ fn advice(repairs: &[Repair], view: &ClusterView, lang: Lang) -> Option<String> 
 pub(super) fn recovery_sentence(view: &ClusterView, lang: Lang) -> String {
     let causes = recovery_causes(view);
     if !causes.is_empty() {
-        return after_causes(&causes, rule(&Harm::Recovering, lang), view, lang);
+        return after_causes(&causes, rule(&Harm::Recovering, None, lang), view, lang);
     }
     let key = match view.pd.recovery.stage {
         RecoveryStage::Idle | RecoveryStage::CollectReport => {

@@ -3,6 +3,7 @@
 
 use course::drill::{CommandRating, ReviewedCommand};
 use course::{Debrief, RepairScore};
+use text::text;
 use view::words::clock::format_minutes;
 use yew::{Callback, Html, classes, html};
 
@@ -138,7 +139,7 @@ fn reviewed_command(
             <strong {class}>{ lang.text(rating_key) }</strong>
             <button type="button" class="screen-link"
                 onclick={send_on_event(send, DebriefMsg::Replay(command.at).into())}>
-                { text::text!(lang, "oncall-replay", time = format_minutes(command.at.0)) }
+                { text!(lang, "oncall-replay", time = format_minutes(command.at.0)) }
             </button>
             <code>{ &command.command }</code>
             if command.has_warning { <p>{ "△ " }{ lang.text("oncall-caused-warning") }</p> }
@@ -160,6 +161,14 @@ fn score_table(model: &Model, debrief: &Debrief) -> Html {
             </tr>
         }
     };
+    // The downtime of an unsolved task is not final, so it must not seem to beat the solution's.
+    let downtime = |score: &RepairScore| {
+        let time = format_minutes(score.downtime_ms);
+        match score.elapsed_ms {
+            Some(_) => time,
+            None => text!(lang, "oncall-downtime-unsolved", time),
+        }
+    };
     let lost_writes = |score: &RepairScore| match score.lost_writes {
         Some(count) => count.to_string(),
         None => lang.text("oncall-lost-unknown").to_owned(),
@@ -178,7 +187,7 @@ fn score_table(model: &Model, debrief: &Debrief) -> Html {
                 </tr>
             </thead>
             <tbody>
-                { row("oncall-downtime", &|score| format_minutes(score.downtime_ms)) }
+                { row("oncall-downtime", &downtime) }
                 { row("oncall-lost", &lost_writes) }
                 { row("oncall-empty-regions", &|score| score.empty_region_count.to_string()) }
                 { row("oncall-commands", &|score| score.command_count.to_string()) }

@@ -22,7 +22,7 @@ fn dead_learners_are_counted_and_the_last_voter_is_not_given_up() {
     visitor.act("switch 5");
     let narration = visitor.model.shown.narration();
     assert_eq!(narration.headline, "TiKV 5 stopped: it had the only voter, so writes stop.");
-    assert!(narration.sentence.ends_with("a majority of the voters. Start TiKV 5 again."));
+    assert!(narration.sentence.ends_with("a majority of the voting replicas. Start TiKV 5 again."));
 }
 
 #[test]
@@ -48,7 +48,10 @@ fn the_narrator_gives_no_advice_during_a_task() {
     let mut model = classroom::opened("?lesson=majority", "");
     classroom::lesson(&mut model, LessonMsg::ToTask);
     classroom::until(&mut model, |model| model.state().lesson_stage() == Some(LessonStage::Task));
-    assert_eq!(model.shown.narration().sentence, "A write needs a majority of the voters.");
+    assert_eq!(
+        model.shown.narration().sentence,
+        "A write needs a majority of the voting replicas."
+    );
 }
 
 #[test]
