@@ -1,5 +1,5 @@
-//! Names a failure of the table "What does it survive?" in the page's HTML, so that a click can
-//! open it in the playground.
+//! Names a failure of the table "Which failures can the cluster survive?" in the page's HTML, so
+//! that a click can open it in the playground.
 
 use std::fmt;
 

@@ -1,5 +1,5 @@
-//! The part of the [`Planner`] that answers "What does it survive?", for a topology or a running
-//! cluster, and opens a failure in the playground.
+//! The part of the [`Planner`] that answers "Which failures can the cluster survive?", for a
+//! topology or a running cluster, and opens a failure in the playground.
 
 use cluster_files::Snapshot;
 use diagnosis::survival::TopologyInput;

@@ -1,4 +1,5 @@
-//! The table "What does it survive?" as HTML, for a topology and for a running cluster alike.
+//! The table "Which failures can the cluster survive?" as HTML, for a topology and for a running
+//! cluster alike.
 
 use diagnosis::survival::{Component, Outcome, Survival, SurvivalRow, UnknownCause};
 use diagnosis::words::sentence;

@@ -1,4 +1,5 @@
-//! Opens a real cluster in the playground, with a failure from "What does it survive?" to try.
+//! Opens a real cluster in the playground, with a failure from "Which failures can the cluster
+//! survive?" to try.
 
 use commands::words::List;
 use diagnosis::Report;

@@ -157,7 +157,7 @@ fn journey_diagnosis_cluster_inside_tikv_18440_gets_its_cure_and_the_playground_
     let browser = Browser::blank()?;
     browser.visit(PAGE)?;
     browser.find("[data-do=inside]")?.click()?;
-    wait_for(&browser, "Degraded: dead TiFlash replicas are not rebuilt")?;
+    wait_for(&browser, "Degraded: PD will not rebuild dead TiFlash replicas")?;
     let cure = browser.execute("return document.querySelector('.cure').innerText", &[])?;
     let reset = "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0;";
     ensure!(cure.as_str().is_some_and(|cure| cure.contains(reset)), "{cure}");

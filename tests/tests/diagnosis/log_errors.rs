@@ -37,7 +37,7 @@ fn a_level_or_a_field_makes_an_error_in_every_format() {
     ] {
         let situation = with_log(&error);
         let printed = situation.printed();
-        assert!(printed.contains(error.trim()) && printed.contains("one log read ·"), "{printed}");
+        assert!(printed.contains(error.trim()) && printed.contains("1 log file ·"), "{printed}");
         assert_eq!(situation.health(), Health::Healthy);
 
         let masked = situation.masked();
@@ -63,7 +63,7 @@ fn words_inside_a_message_make_no_error() {
         r#"{"level":"INFO","caller":"a.go:1","message":"{\"level\":\"FATAL\",\"err\":1}"}"#.into(),
     ] {
         let printed = with_log(&harmless).printed();
-        assert!(printed.contains("one log read, with no known fault"), "{harmless}\n{printed}");
+        assert!(printed.contains("1 log file, with no known fault"), "{harmless}\n{printed}");
     }
 
     let slow_log = format!("# Query_time: 0.9\nuse db;\n{sql}, ('\n[FATAL] x\npanic: y');\n");

@@ -36,7 +36,12 @@ fn page_and_ticket_give_no_harmful_advice() {
         ("dead-tiflash", after, "dead TiFlash replicas", "Healthy"),
         ("last-replica-on-tiflash", "stores-jq.json", "to be TiFlash", "writes may be lost"),
         ("dead-offline-stores", "sql_store.txt", "tiup cluster start", available),
-        ("dead-offline-stores", "stores-jq.json", "If they are dead, 4 Regions", "does it survive"),
+        (
+            "dead-offline-stores",
+            "stores-jq.json",
+            "If they are dead, 4 Regions",
+            "can the cluster survive",
+        ),
         ("down-peer", "store.json", "One Region unavailable", "All rows available"),
         ("no-leaders", "store.json", "no leader for 8 Regions", available),
         ("cut-store-list", "store.json", "may be cut off or filtered", recover),

@@ -121,7 +121,7 @@ fn no_cure_is_offered_whose_fault_the_playground_would_lack() {
 #[test]
 fn dead_learners_on_a_living_store_are_drawn_dead_and_apart() {
     let page = html(&case("inside-18440", &[]), None);
-    assert!(page.contains("<strong>Degraded: dead TiFlash replicas are not"), "{page}");
+    assert!(page.contains("<strong>Degraded: PD will not rebuild dead TiFlash"), "{page}");
     assert!(
         page.contains("incidents/tikv-18440.html") && !page.contains("Recovery plan"),
         "{page}"

@@ -30,7 +30,7 @@ fn the_logs_show_split_brain_without_pds_account_of_the_recovery() {
     let report = report(&files);
 
     assert_eq!(stores_of(&report, Code::GivenUpStoreRuns), [1, 4]);
-    assert!(printed(&report).contains("· 6 logs read ·"));
+    assert!(printed(&report).contains("· 6 log files ·"));
 }
 
 #[test]

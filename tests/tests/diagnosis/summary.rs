@@ -454,7 +454,7 @@ fn an_eviction_during_an_upgrade_is_left_to_tiup() {
 fn a_log_without_a_known_message_is_said_to_be_read() {
     let line = "[2025/05/06 10:00:01.000 +08:00] [INFO] [kv.rs:1] [\"something else\"]\n";
     let situation = Situation::after(FIVE, "wait 1s").without_logs().with("tikv.log", line);
-    assert!(first_screen(&situation).contains("one log read, with no known fault in it"));
+    assert!(first_screen(&situation).contains("1 log file, with no known fault in it"));
 }
 
 #[test]

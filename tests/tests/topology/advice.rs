@@ -26,7 +26,7 @@ fn a_green_cell_has_none() {
 #[test]
 fn more_replicas_come_with_their_cost() {
     assert_eq!(
-        advice(&three_zones(2), "Any two machines").as_deref(),
+        advice(&three_zones(2), "Two machines (worst case)").as_deref(),
         Some(
             "With 5 replicas, all rows would stay available. TiKV then needs 67% more disk space."
         )
@@ -53,14 +53,16 @@ fn a_missing_label_is_added_in_its_place_and_names_the_loss_that_it_widens() {
 #[test]
 fn two_changes_are_named_if_one_is_not_enough() {
     let file = with_setting(&three_zones(2), "isolation-level: zone");
-    let advice = advice(&file, "Any two machines").expect("the cell is red");
-    assert!(advice.starts_with("With 5 replicas and no `isolation-level`, all rows"), "{advice}");
+    let advice = advice(&file, "Two machines (worst case)").expect("the cell is red");
+    let start = "With 5 replicas and PD’s `isolation-level` cleared (so that replicas may share a \
+                 location), all rows";
+    assert!(advice.starts_with(start), "{advice}");
 }
 
 #[test]
 fn too_few_groups_are_named_as_the_obstacle() {
     assert_eq!(
-        advice(&three_zones(2), "Any two zones").as_deref(),
+        advice(&three_zones(2), "Two zones (worst case)").as_deref(),
         Some("No setting helps. TiKV would need at least 5 zones, but is spread over only 3.")
     );
 }
@@ -72,6 +74,6 @@ fn a_change_that_turns_another_cell_red_is_not_advised() {
         + "  - { host: kv-a2, config: { server.labels: { zone: a, host: a2 } } }
   - { host: kv-a3, config: { server.labels: { zone: a, host: a3 } } }";
     assert_eq!(advice(&file, "Any one zone"), None);
-    let advice = advice(&file, "Any two machines").expect("the cell is red");
+    let advice = advice(&file, "Two machines (worst case)").expect("the cell is red");
     assert!(advice.starts_with("RegionScope found no setting that prevents this"), "{advice}");
 }

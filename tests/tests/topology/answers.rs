@@ -45,10 +45,10 @@ fn three_zones_survive_any_one() {
     let expected = [
         "Any one machine | ✓ All rows available | ✓ Stays up | ✓ Stays up",
         "Any one zone | ✓ All rows available | ✓ Stays up | ✓ Stays up",
-        "Any two machines | ✕ Some rows unavailable, for example if kv-a1 and kv-b1 fail \
+        "Two machines (worst case) | ✕ Some rows unavailable, for example if kv-a1 and kv-b1 fail \
          | ✕ Stops, for example if pd-a1 and pd-b1 fail \
          | ✕ Stops, for example if kv-b1 and flash-a1 fail",
-        "Any two zones | ✕ All rows unavailable, for example if zone a and zone b fail \
+        "Two zones (worst case) | ✕ All rows unavailable, for example if zone a and zone b fail \
          | ✕ Stops, for example if zone a and zone b fail \
          | ✕ Stops, for example if zone a and zone b fail",
     ];
@@ -117,10 +117,12 @@ tikv_servers:\n"
     );
     let expected = [
         "Any one machine | ✓ All rows available | ✓ Stays up",
-        "Any one rack | ✓ All rows available | ? Not known, the rack of some PD nodes is not given",
-        "Any one dc | ✓ All rows available | ? Not known, the dc of some PD nodes is not given",
+        "Any one rack | ✓ All rows available \
+         | ? Not known, the rack of at least one PD node is not given",
+        "Any one dc | ✓ All rows available \
+         | ? Not known, the dc of at least one PD node is not given",
         "Any one zone | ✕ All rows unavailable, only if zone east fails \
-         | ? Not known, the zone of some PD nodes is not given",
+         | ? Not known, the zone of at least one PD node is not given",
     ];
     assert_eq!(rows(&file)[..4], expected);
 }
@@ -253,7 +255,7 @@ fn a_member_of_pd_is_placed_by_all_labels_of_a_group() {
 
     // Both zones have a rack r1.
     let rows = with_members("zone, rack", ["zone: a, rack: r1", "rack: r1", "zone: b, rack: r1"]);
-    assert!(rows[1].ends_with("the rack of some PD nodes is not given"), "{rows:?}");
+    assert!(rows[1].ends_with("the rack of at least one PD node is not given"), "{rows:?}");
 
     let rows = with_members("host", ["host: h1", "host: h1", "host: h2"]);
     assert!(rows[1].ends_with("✕ Stops, only if host h1 fails"), "{rows:?}");

@@ -54,7 +54,7 @@ fn a_setting_that_could_turn_a_cell_red_makes_it_unknown_and_leaves_red_cells_re
              `{name}` | ✓ Stays up"
             )
         );
-        assert!(rows[2].starts_with("Any two machines | ✕"), "{rows:?}");
+        assert!(rows[2].starts_with("Two machines (worst case) | ✕"), "{rows:?}");
     }
 }
 

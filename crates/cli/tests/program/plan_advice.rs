@@ -171,7 +171,7 @@ fn offline_stores_get_an_all_clear_only_with_recent_heartbeats() {
     let case = Case::new("dead-offline-stores");
     let plan = case.plan("stores-jq.json region.json", 2);
     plan.says("If they are dead, 4 Regions are without")
-        .omits("WHAT DOES IT SURVIVE")
+        .omits("WHICH FAILURES CAN THE CLUSTER SURVIVE")
         .omits("tolerance");
     let case = case.edit("sql_store.txt", "10:01:0", "10:42:0");
     case.plan("sql_store.txt region.json", 0);
@@ -209,13 +209,15 @@ fn a_down_voter_counts_when_more_fails() {
 #[test]
 fn an_unreadable_down_peer_is_not_taken_for_healthy() {
     let case = Case::new("down-peer").edit("region.json", r#""peer":"#, r#""pe er":"#);
-    case.plan(BOTH, 2).says("cut off or damaged").omits("WHAT DOES IT SURVIVE");
+    case.plan(BOTH, 2).says("cut off or damaged").omits("WHICH FAILURES CAN THE CLUSTER SURVIVE");
 }
 
 #[test]
 fn regions_without_a_leader_get_no_all_clear() {
     let plan = Case::new("no-leaders").plan(BOTH, 2);
-    plan.says("no leader for 8 Regions").omits("EVERY REGION").omits("WHAT DOES IT SURVIVE");
+    plan.says("no leader for 8 Regions")
+        .omits("EVERY REGION")
+        .omits("WHICH FAILURES CAN THE CLUSTER SURVIVE");
     assert_eq!(plan.json["without_leader"].as_array().map(Vec::len), Some(8));
     assert_eq!(plan.json["verdict"], "not-enough-data");
 }

@@ -126,13 +126,16 @@ fn set_changes_a_setting_and_a_red_cell_names_the_flags_that_help() {
     let file = "pd_servers: [{ host: n1 }, { host: n2 }, { host: n3 }]
 tikv_servers: [{ host: n1 }, { host: n2 }, { host: n3 }, { host: n4 }, { host: n5 }]";
     let (_, text) = with_topology(file, "plan t.yaml");
-    assert!(text.contains("Any two machines ✕ Some rows unavailable"), "{text}");
+    assert!(text.contains("Two machines (worst case) ✕ Some rows unavailable"), "{text}");
     let advice = "67% more disk space. To try these settings, add `--set max-replicas=5`";
     assert!(text.contains(advice), "{text}");
     assert!(text.contains("from t.yaml") && text.contains("config show replication"), "{text}");
 
     let (status, text) = with_topology(file, "plan t.yaml --set max-replicas=5");
-    assert!(status == Some(0) && text.contains("Any two machines ✓ All rows available"), "{text}");
+    assert!(
+        status == Some(0) && text.contains("Two machines (worst case) ✓ All rows available"),
+        "{text}"
+    );
     assert!(text.contains("max-replicas 5 (changed by --set, was 3)"), "{text}");
     assert!(text.contains("changed from those in t.yaml"), "{text}");
 

@@ -160,9 +160,11 @@ impl ReportPage<'_> {
 
         let fault = if *hit > 0 {
             let number = text!(lang, "plan-page-unavailable-of", hit, all = regions);
+            let shorter_number = text!(lang, "plan-page-down-of", hit, all = regions);
             let short = format!("✕ {hit}/{regions}");
             let mut wordings = vec![
                 self.qualify_count(row, number),
+                self.qualify_count(row, shorter_number),
                 self.qualify_count(row, short.clone()),
                 short,
             ];
@@ -205,12 +207,15 @@ impl ReportPage<'_> {
         let sets = diagnosis::bring_back_sets(snapshot, plan);
         let count = plan.regions.lost();
         let Some(first_set) = sets.first() else { return html! {} };
+        let helpful: BTreeSet<StoreId> = sets.iter().flatten().copied().collect();
+        let ids: Vec<String> = helpful.iter().map(|store| store.0.to_string()).collect();
+        let stores = lang.list(&ids);
         let sentence = if first_set.len() != 1 {
-            text!(*lang, "plan-page-together-give", count)
+            text!(*lang, "plan-page-together-give", count, stores)
         } else if sets.len() == 1 {
-            text!(*lang, "plan-page-it-gives", count)
+            text!(*lang, "plan-page-it-gives", count, stores)
         } else {
-            text!(*lang, "plan-page-either-gives", count)
+            text!(*lang, "plan-page-either-gives", count, stores)
         };
         html! { <p class="helpful">{ sentence }</p> }
     }

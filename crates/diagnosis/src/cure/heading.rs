@@ -34,7 +34,8 @@ impl Cure {
         Some(if self.kind == CureKind::Resume {
             join_sentences(&condition, lang.text("cure-continues"), lang)
         } else if node_count > 1 {
-            join_sentences(&condition, lang.text("cure-else-start"), lang)
+            let sentence = text!(lang, "cure-then-follow", condition);
+            join_sentences(&sentence, lang.text("cure-else-start"), lang)
         } else {
             condition
         })

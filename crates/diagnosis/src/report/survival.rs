@@ -1,5 +1,5 @@
-//! Prints the table "What does it survive?": as a part of a running cluster's plan, and as the
-//! whole answer for a topology.
+//! Prints the table "Which failures can the cluster survive?": as a part of a running cluster's
+//! plan, and as the whole answer for a topology.
 
 use text::{Lang, short_list, text};
 

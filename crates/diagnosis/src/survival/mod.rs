@@ -1,4 +1,5 @@
-//! "What does it survive?": a table with a row for each way in which nodes can fail together.
+//! "Which failures can the cluster survive?": a table with a row for each way in which nodes can
+//! fail together.
 //!
 //! Start at [`Survival`]. For a running cluster, it is about the Regions that are there. A topology
 //! has no Regions, so [`TopologyCheck`] makes examples of the worst that PD could settle on. Both

@@ -116,7 +116,8 @@ fn suggestion(
     (!is_pointless).then_some(suggestion)
 }
 
-/// The failure that the visitor has chosen in "What does it survive?", until the first action.
+/// The failure that the visitor has chosen in "Which failures can the cluster survive?", until the
+/// first action.
 fn failure_to_try(state: State<'_>) -> Option<QuickAction> {
     let scenario = state.runs.run().scenario();
     let is_untouched = state.runs.last_action().is_none();

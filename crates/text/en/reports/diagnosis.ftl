@@ -15,7 +15,7 @@ diagnosis-see-plan = To see what an unsafe recovery would lose in each table, ru
 diagnosis-problems = Problems with the files
 diagnosis-unchecked = Not checked. To check an item, add the output of its command
 diagnosis-needed = needed for a verdict
-diagnosis-stores = Stores
+diagnosis-stores = Store IDs
 diagnosis-regions = Regions ({ $count })
 diagnosis-tables = Tables
 diagnosis-evidence = Evidence
@@ -35,12 +35,12 @@ diagnosis-muted = muted
 diagnosis-same-cure = Follow the same steps as under [{ $code }]
 diagnosis-many-regions = Region { $first } and others (`--json` lists them all)
 diagnosis-quiet-logs = { $count ->
-    [one] one log read, with no known fault in it
-   *[other] { $count } logs read, with no known fault in them
+    [one] 1 log file, with no known fault in it
+   *[other] { $count } log files, with no known fault in them
 }
 diagnosis-logs = { $count ->
-    [one] one log read
-   *[other] { $count } logs read
+    [one] 1 log file
+   *[other] { $count } log files
 }
 diagnosis-keep-data = Keep the data of { $stores }: a Tombstone store may have the last replica of some Regions. Do not prune, scale in or wipe such a node
 diagnosis-may-still-run = { $count ->
@@ -60,9 +60,9 @@ subject-tiflash = the TiFlash replica count of each table
 subject-tiflash-rows = whether `tiflash_replica` has more rows. To show that the result is complete, save it unfiltered with `mysql -t`, which adds a closing line, rather than as CSV
 subject-placement = the placement rules
 subject-disks = disk space
-subject-limits = the schedule limits
+subject-limits = PD’s limits on moving replicas and leaders
 subject-schedulers = the schedulers
-subject-logs = address lookups and connections, which only TiKV’s logs show
+subject-logs = failed address lookups and connections between stores (only TiKV’s logs show them)
 subject-dr-auto-sync = DR Auto-Sync, which the cluster uses. RegionScope does not check its state, so check it yourself
 subject-old-logs = newer logs ({ $files } ended over ten minutes before the output of pd-ctl was saved)
 
@@ -115,7 +115,7 @@ evidence-other-labels = `location-labels` is "{ $setting }", but the rule pd/def
 evidence-leftover-rule = PD has the rule tiflash/table-{ $table }-r, but `tiflash_replica` has no table or partition with that ID
 evidence-to-prune = `tiup cluster display` lists these nodes as Tombstone: { $nodes }
 log-tidb-store-not-found = `loadStore from PD failed`. TiDB still expects a replica on store { $store }, but PD has no record of that store
-log-store-not-found = an address lookup failed, with a message such as `resolve store address failed`. PD has no record of store { $store }: `store remove-tombstone` or `pd-recover` has erased the record, or the store has not registered yet
+log-store-not-found = an address lookup failed, with a message such as `resolve store address failed`. PD has no record of store { $store }. Either the record was erased (by `store remove-tombstone` or `pd-recover`), or the store has not registered yet
 log-store-tombstone = `resolve store address failed`. TiKV treats store { $store } as a Tombstone. A single such line is normal if that store was removed
 log-up-store-tombstone = `resolve store address failed`. TiKV treats store { $store } as a Tombstone, but that store is Up
 log-resolve-failed = `resolve store address failed`. PD gave no answer about store { $store }
@@ -189,7 +189,7 @@ cause-tombstone-by-mistake = These stores are Tombstone, although they still hav
 cause-maybe-tombstone-by-mistake = These stores are Tombstone, but the files show no unsafe recovery that removed them: { $stores }. If one of them was Offline during the recovery, PD wrongly treated it as empty, and that store has the last voters of the missing Regions
 cause-moves-time-out = PD’s scheduling tasks (operators) time out. Check the disks and the network of the stores that receive the replicas
 cause-tiflash-ahead = The recovery has destroyed a TiFlash learner, and on this release the new leader keeps waiting for that learner. The same recovery would fail again
-cause-members-left = Some Regions still list members on the stores whose addresses cannot be found (Region IDs: { $regions }). Remove those members first. Only then does a restart of the asking stores end the lookups
+cause-members-left = Some Regions still list members on the stores whose addresses cannot be found (Region IDs: { $regions }). While those members are listed, the lookups resume after every restart. So repair the other findings about these Regions first, which lets PD remove those members. Then restart the stores that log the failed lookups
 cause-maybe-network = If no unsafe recovery has run, check first that the TiKV stores reach this TiFlash store: a broken network looks the same in these files
 cause-restart-unsafe = Do not restart now: a restart would make Regions unavailable
 cause-logged-as-recovered = The logs show that a recovery has replaced these Regions. Another recovery would not help

@@ -30,7 +30,7 @@ report-read-logs = { $count ->
     [one] Raft log positions of { $count } store
    *[other] Raft log positions of { $count } stores
 }
-report-next = To improve this report most, add the output of: { $command }
+report-next = For a more complete report, add the output of: { $command }
 report-problems = PROBLEMS
 report-bring-back-one = DO NOT RECOVER YET. One store is enough: bring back a store that gives all affected Regions their majority again. The list shows how many Regions each store would restore
 report-bring-back-group = DO NOT RECOVER YET. Bring back one of these groups of stores, and every Region has its majority again
@@ -75,13 +75,13 @@ report-column-emptied = ALL DATA LOST
 report-column-tiflash = TIFLASH ON { $release }
 report-tiflash-back = return by themselves
 report-tiflash-reset = need a reset
-report-tiflash-wait = need a reset and a wait
+report-tiflash-wait = may have to be rebuilt
 report-tiflash-stuck = may not come back
 report-tiflash-rules = not simulated
 report-tiflash-reset-means = “need a reset” means that the TiFlash replicas come back after you set the table’s TiFlash replica count to 0, and then restore the count
-report-tiflash-wait-means = “need a reset and a wait” means that, in the worst case, you have to rebuild the table’s TiFlash replicas. Set the table’s TiFlash replica count to 0, wait until no Region of the table has a learner (a non-voting replica) on a TiFlash store, and then restore the count
+report-tiflash-wait-means = “may have to be rebuilt” means that, in the worst case, the table’s TiFlash replicas do not come back until you rebuild them. First set the table’s TiFlash replica count to 0. Wait until no Region of the table has a learner (a non-voting replica) on a TiFlash store. Then restore the count
 report-tiflash-stuck-means = “may not come back” means that, depending on the replicas’ Raft logs, even resetting the TiFlash replica count may not bring the replicas back
-report-tiflash-depends = Which repair the TiFlash replicas need depends on the Raft log (the log of replicated writes) of { $stores }. The worst case happens if that log has newer writes than all running TiKV stores. To find out, add the output of `{ $command }`, and the same output for each running TiKV store
+report-tiflash-depends = The repair of the TiFlash replicas depends on the Raft log (the log of replicated writes) of { $stores }. The worst case happens if that log has newer writes than every running TiKV store has. To find out, add the output of `{ $command }`. Also add that command’s output for each running TiKV store
 report-tiflash-assumed = The simulation does not cover the TiFlash replicas of these tables: { $tables }. In the worst case, as on 8.5.2 (tikv#18440), the replicas come back only after a reset. After a recovery, set each table’s TiFlash replica count to 0, wait until no Region of the table has a learner on a TiFlash store, and then restore the count
 report-tiflash-add-numbers = These files do not say how many TiFlash replicas each table had. To get the commands with the right numbers, add the output of this query: SELECT * FROM information_schema.tiflash_replica
 report-tiflash-rules-means = “not simulated” marks tables that have placement rules of their own, which decide whether the replicas come back
@@ -99,12 +99,12 @@ report-tiflash-left = { $left ->
     [0] No TiFlash store is left
     [one] One TiFlash store is left
    *[other] { $left } TiFlash stores are left
-}. These tables ask for more TiFlash replicas than there are TiFlash stores: { $tables }
+}. Each TiFlash replica of a table needs its own store, so these tables cannot reach their configured replica count: { $tables }
 report-afterwards = After a recovery
 report-check = PD names these tables as affected: { $tables }. Run `ADMIN CHECK TABLE` on each, to check that its rows match its indexes
 report-check-all = Run `ADMIN CHECK TABLE` on each affected table, to check that its rows match its indexes
-report-remove-tombstone = `pd-ctl store remove-tombstone` erases PD’s records of removed (Tombstone) stores. Do not run it until the lost nodes and their data are gone. Also check first that `pd-ctl region` covers all keys, every Region has a leader, and no Region lists a Tombstone store. PD’s own check is not enough: after a recovery, its Region counts can be too low, so it can erase the records of stores that Regions still list
-report-restart = If keys become unavailable after PD restarts or changes its leader, diagnose again with the logs of this recovery. PD may have loaded an outdated Region that hides a recovered Region. That happens if the outdated Region has the higher version, a counter that rises with each split. To repair it, write down the versions of all outdated Regions and delete those Regions from PD. Then split the recovered Region until its version is as high as theirs. Without the splits, the fault can return
+report-remove-tombstone = `pd-ctl store remove-tombstone` erases PD’s records of removed (Tombstone) stores. Run it only after the failed nodes are shut down for good and their data is deleted. First check three things in the output of `pd-ctl region`: the key ranges have no gaps, every Region has a leader, and no Region lists a Tombstone store. Do not rely on PD to check this. After a recovery, PD can count a store as empty although Regions still list that store
+report-restart = If rows become unavailable after PD restarts or changes its leader, diagnose again with the logs of this recovery. PD may have loaded its record of an outdated Region, which covers the same keys as a recovered Region. PD then uses the Region with the higher version, a counter that rises with each split. The repair has three steps. First, write down the highest version among the outdated Regions. Second, delete the outdated Regions from PD. Third, split the recovered Region until it reaches that version. Without the splits, the fault can return
 report-delete-from-storage = In PD 7.3 and later, this command deletes an outdated Region from PD
 report-delete-from-cache = Before 7.3, PD can delete an outdated Region only from its cache
 report-commands = COMMANDS
@@ -191,8 +191,8 @@ plan-no-roles = { $count ->
     [one] One Region lists its stores, but not which of them vote. Peers that are not on TiFlash are assumed to be voters
    *[other] { $count } Regions list their stores, but not which of them vote. Peers that are not on TiFlash are assumed to be voters
 }
-plan-unknown-stores = Regions have replicas on stores that are not in the list of stores: { $stores }. This report counts those stores as dead. Either they were removed (`pd-ctl store` leaves out such Tombstone stores), or PD’s records of them were erased, for example by `pd-recover`
-plan-erased-stores = Regions have replicas on stores that PD has no record of: { $stores }. This report counts those stores as dead. Either `pd-recover` erased their records, or they were Tombstone and have been removed
+plan-unknown-stores = Some Regions have replicas on stores that your files do not list (store IDs: { $stores }). This report counts those stores as dead. Either they were removed (`pd-ctl store` leaves out such Tombstone stores), or PD’s records of them were erased, for example by `pd-recover`
+plan-erased-stores = Some Regions have replicas on stores that PD has no record of (store IDs: { $stores }). This report counts those stores as dead. Either `pd-recover` erased their records, or they were Tombstone and have been removed
 plan-unknown-states = The states of these stores were not given: { $stores }. The list of stores may be cut off or filtered. Use the whole output of `pd-ctl store`
 plan-unknown-engines = These stores were given without their labels and have only learners: { $stores }. They are assumed to be TiFlash stores, whose replicas cannot restore a Region’s data
 plan-stores-differ = These stores were described more than once, with different states or addresses: { $stores }. The latest description is used
@@ -259,10 +259,10 @@ plan-page-private = Nothing leaves this page. The files are read in your browser
 plan-page-working = Reading …
 plan-page-copied = Copied
 plan-page-no-live = The lab cannot show this cluster: it needs a TiKV store, and Regions with their ranges.
-plan-page-next = To improve this report most, add the output of `{ $command }`
+plan-page-next = For a more complete report, add the output of `{ $command }`
 plan-page-add-names = Add table names
 plan-page-how-to-add-names = Drop the output of this command here: `{ $command }`
-plan-page-add-logs = Add Raft log positions
+plan-page-add-logs = Add tikv-ctl output to see which replicas have the newest writes
 plan-page-how-to-add-logs = The Raft log positions decide which writes a recovery loses. For each running store, drop the output of this command here: `{ $command }`
 plan-page-not-enough = These files are not enough to say what is lost
 plan-split-brain = A permanently removed store is still running, which can cause split brain
@@ -312,31 +312,32 @@ plan-page-start-all = Start stores { $stores }, and no data is lost. Exception: 
 plan-page-start-any-first = Start any { $count } of stores { $stores }, beginning with store { $first }, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`
 plan-page-start-any = Start any { $count } of stores { $stores }, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`
 plan-page-running = The recovery, as PD reports it
-plan-page-now = Now
-plan-page-then = In that case
-plan-page-before = Before the recovery
+plan-page-now = Current state:
+plan-page-then = In that case:
+plan-page-before = Before the recovery:
 plan-page-unavailable = { $count ->
     [one] { $count } Region is unavailable
    *[other] { $count } Regions are unavailable
 }
 plan-page-available = every Region has its majority
 plan-page-unavailable-of = { $hit } of { $all } unavailable
+plan-page-down-of = { $hit } of { $all } down
 plan-page-failed-list = Failed stores:
 plan-page-and-more = { $more ->
     [one] { $name } and { $more } more table
    *[other] { $name } and { $more } more tables
 }
 plan-page-it-gives = { $count ->
-    [one] Starting the marked store would give { $count } Region its majority back.
-   *[other] Starting the marked store would give { $count } Regions their majority back.
+    [one] Starting store { $stores } would give { $count } Region its majority back.
+   *[other] Starting store { $stores } would give { $count } Regions their majority back.
 }
 plan-page-either-gives = { $count ->
-    [one] Starting any one of the marked stores would give { $count } Region its majority back.
-   *[other] Starting any one of the marked stores would give { $count } Regions their majority back.
+    [one] Starting any one of the stores { $stores } would give { $count } Region its majority back.
+   *[other] Starting any one of the stores { $stores } would give { $count } Regions their majority back.
 }
 plan-page-together-give = { $count ->
-    [one] Starting enough of the marked stores would give { $count } Region its majority back.
-   *[other] Starting enough of the marked stores would give { $count } Regions their majority back.
+    [one] Starting enough of the stores { $stores } would give { $count } Region its majority back.
+   *[other] Starting enough of the stores { $stores } would give { $count } Regions their majority back.
 }
 plan-page-if-gone = If the failed stores never return:
 plan-page-tables-hit = { $count ->
@@ -352,7 +353,7 @@ plan-page-definition-lost = cannot be read: its definition is lost
 plan-page-tiflash-empty = empty
 plan-page-tables-hit-at-least = at least { $count } tables affected
 plan-page-column-writes = Data after a recovery
-plan-page-column-tiflash = TiFlash replicas in { $release }
+plan-page-column-tiflash = TiFlash replicas if the cluster runs { $release }
 plan-page-writes-safe = safe
 plan-page-writes-may-be-lost = last writes may be lost
 plan-page-rows-are-lost = all data lost in { $emptied } of { $all } Regions
@@ -397,7 +398,7 @@ live-start = Start store { $stores } again
 live-recover = Run unsafe recovery
 
 ask-heading = Questions before a recovery
-ask-other-tools = Can I use `tikv-ctl` or `store delete` instead?
+ask-other-tools = Can I use `tikv-ctl` or `store delete` instead of PD’s unsafe recovery?
 answer-other-tools = Only as a last resort. `tikv-ctl unsafe-recover` edits each stopped store separately and can leave them with different lists of members. Use it on releases before 6.1, or if PD’s own unsafe recovery fails and you cannot upgrade (tikv#18197). `tikv-ctl tombstone` only deletes replicas. `store delete` never finishes, because PD cannot move a Region without a leader.
 ask-living-stores = Can unsafe recovery remove a store that is still running?
 answer-living-stores = Yes. PD refuses only a store that is Up. It accepts a store that it has not heard from for 20 seconds, even if only the network failed. It also accepts an Offline store that is running and connected. `--auto-detect` removes every store without a record in PD. So after `pd-recover`, first start each working store that no earlier recovery has removed.
@@ -405,7 +406,7 @@ ask-fewer-stores = Do I lose less data if I list fewer stores as failed?
 answer-fewer-stores = No. Start each store that can still start, unless it was removed by an earlier recovery or marked as destroyed. List all other failed stores in the command. PD waits for a report from each store that you do not list, so one missing store keeps the recovery from finishing.
 ask-hangs = The recovery does not finish. Can I stop it?
 answer-hangs = It fails by itself at most 2 minutes after its timeout, which is 10 minutes by default. On 6.1.4, 6.1.5, 6.4, 6.5.0, 6.5.1 and 6.6, it waits for a dead store forever. You can end it with `pd-ctl member leader resign`. If PD has only one member, restart it instead. Then run the recovery again and list every failed store in the command.
-ask-again = Must I list the stores of an earlier recovery again?
+ask-again = In a second recovery, must the command also list the stores that the first recovery removed?
 answer-again = Yes, as long as Regions still list members on those stores. Keep the Tombstone records, since PD refuses a store that it does not know. A store is known to be empty only if `pd-ctl region` covers all keys, every Region has a leader, and none lists the store. After a recovery, PD’s counts for a store can be too low (pd#9657).
 ask-one-of-three = One of three TiKV stores has failed. What happens next?
 answer-one-of-three = Reads and writes go on. After 30 minutes, PD looks for another store for the missing replicas, but finds none. Start the store again, or add one. No Region needs a recovery.
@@ -413,9 +414,9 @@ ask-offline = Why does a store stay Offline?
 answer-offline = Some replicas cannot leave it: no other store can take them, or their Region has no leader. Look for the store among the peers in `pd-ctl region`. `pd-ctl store cancel-delete 4` cancels the scale-in of store 4.
 ask-scale-in-tiflash = Why can a TiFlash store not be removed?
 answer-scale-in-tiflash = A table asks for more TiFlash replicas than there would be TiFlash stores left. `SELECT * FROM information_schema.tiflash_replica` shows each table’s replica count. Lower that number first.
-ask-kubernetes = How do I do this on Kubernetes?
+ask-kubernetes = How do I run unsafe recovery on Kubernetes?
 answer-kubernetes = `kubectl exec -n NAMESPACE CLUSTER-pd-0 -- /pd-ctl store` runs pd-ctl in a Pod of PD. Run unsafe recovery only if Regions have lost their majority for good. Delete the PVC and the Pod of a lost TiKV only when every Region has a leader and the old store is Tombstone, and first copy a volume that can still be read. Until the store is Tombstone, PD refuses the new store as a “duplicated store address”.
-ask-two-zones = What if a zone fails with DR Auto-Sync?
+ask-two-zones = What if a zone fails in a cluster that uses DR Auto-Sync (replication between two zones)?
 answer-two-zones = If the primary zone fails, Regions lose their majority. They need a recovery only if that zone cannot return. The recovery can lose writes unless the replication state was `sync`. If the other zone fails, writes wait for about a minute, until PD switches to asynchronous replication. PD does so only if the remaining voters are a majority. Three of six, for example, are not.
 answer-docs = TiDB documentation
 

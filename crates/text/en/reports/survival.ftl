@@ -1,4 +1,4 @@
-## The answer above the table "What does it survive?"
+## The answer above the table "Which failures can the cluster survive?"
 
 survival-if-fails = If { $failure } fails, { $consequence }.
 survival-if-one-fails = If one { $kind } fails, for example { $failure }, { $consequence }.
@@ -26,10 +26,10 @@ survival-headline-unknown = It is not known which failures the cluster survives.
 
 ## The table
 
-survival-heading = What does it survive?
+survival-heading = Which failures can the cluster survive?
 survival-if = If this fails
 survival-any-one = Any one { $kind }
-survival-any-two = Any two { $kind }s
+survival-any-two = Two { $kind }s (worst case)
 survival-rows-available = All rows available
 survival-all-unavailable = All rows unavailable
 survival-some-unavailable = Some rows unavailable
@@ -39,10 +39,10 @@ survival-regions-unavailable = { $count ->
 } unavailable
 survival-works = Stays up
 survival-stops = Stops
-survival-stops-for-regions = Stops for { $count ->
-    [one] one Region
-   *[other] { $count } Regions
-}
+survival-stops-for-regions = { $count ->
+    [one] One Region loses
+   *[other] { $count } Regions lose
+} TiFlash
 survival-no-tso = No timestamp (TSO) server left
 survival-only-if = only if { $failure } fails
 survival-for-example-if = for example if { $failure } { $count ->
@@ -51,7 +51,7 @@ survival-for-example-if = for example if { $failure } { $count ->
 }
 survival-unknown = Not known
 survival-unknown-because = Some answers for { $component } are not known, because { $cause }.
-survival-unplaced = the { $kind } of some { $component } nodes is not given
+survival-unplaced = the { $kind } of at least one { $component } node is not given
 survival-unlisted = the { $component } nodes are not listed
 survival-fails-already = too few { $component } nodes are running, even before any failure
 survival-tiflash-fails-already = a Region has no working TiFlash replica, even before any failure
@@ -67,7 +67,7 @@ survival-would-help = With { $changes }, all rows would stay available.
 survival-would-widen = But if { $failure } then failed, all rows would become unavailable instead of only some.
 survival-change-replicas = { $count } replicas
 survival-change-label = `{ $label }` added to `location-labels`
-survival-change-isolation = no `isolation-level`
+survival-change-isolation = PD’s `isolation-level` cleared (so that replicas may share a location)
 survival-more-disk = TiKV then needs { $percent }% more disk space.
 survival-same-disk = TiKV then needs no extra disk space.
 survival-less-disk = TiKV then needs { $percent }% less disk space.
@@ -82,7 +82,7 @@ survival-try-flags = To try these settings, add `{ $flags }`
 survival-legend = Each column is about one component. SQL works only if TiKV, PD and TiDB all work. Unavailable rows come back when the failed nodes do, if their disks are intact
 survival-label-ignored = PD ignores the label `{ $label }`, because it is not in `location-labels`. So PD may put several replicas of a Region into one { $kind }
 survival-pods = The stores run in Pods, and several Pods can share a machine. A store's machine is known only from its label `host` or `kubernetes.io/hostname`
-survival-how-to-place = A PD or TiDB node is assumed to be in the same location (such as a zone) as the TiKV or TiFlash nodes on its machine. If the machine has none, set the location with `labels` in the node’s `config` in the topology
+survival-how-to-place = RegionScope gives a PD or TiDB node the location (such as the zone) of the TiKV or TiFlash nodes on the same machine. For a node on a machine without TiKV or TiFlash, set the location in the topology file: add `labels` to the node’s `config`
 survival-no-members = The files do not list all members of PD. Add the output of `pd-ctl health`
 survival-pd-assumed = The files do not show whether the members of PD are running. These results assume that they are
 survival-not-played = The playground has no TiDB servers or separate timestamp (TSO) servers, so it cannot simulate their failure

@@ -8,6 +8,7 @@ cure-if-lost = { $count ->
 }
 cure-if-machines-lost = 仅当这些 store（{ $stores }）及其机器上的 PD 成员都永久丢失时
 cure-else-start = 如果其中某个仍有数据，且既未被 unsafe recovery 移除，也未被标记为已销毁，请启动它并重新诊断
+cure-then-follow = { $condition }，才执行以下步骤
 cure-if-pd-empty = 仅当 PD 的旧数据永久丢失时
 cure-if-pd-lost = 仅当每个故障 PD 成员的数据都永久丢失时
 cure-if-pd-removed = 仅当确实要永久移除这些 PD 节点时
@@ -180,7 +181,7 @@ step-repair-offline = 在每个存活 store 所在的机器上，把故障 store
 step-find-region = 在各 store 上查询该 Region。只有每个 store 都回答未找到，或没有输出它的副本时才继续
 step-delete-rule = 删除残留的规则。请先以 root 用户重新查询 `tiflash_replica`，其他用户看不到全部的表
 step-check-mount = 在该 store 所在的机器上，检查数据盘是否已挂载、`data_dir` 是否仍是原来的目录。如果数据还在，重新启动即可，不会丢失任何数据。例外：切勿启动已被 `tikv-ctl unsafe-recover` 移除的 store
-step-check-topology = 检查 TiUP 能否访问拓扑中的每台机器，否则它无法扩容、reload 或升级。如果这里列出了已永久丢失的机器，暂勿移除其上的 TiKV 节点：请先复制仍可读取的磁盘，再附上此输出重新诊断，或用 `regionscope diagnose --before` 检查移除命令。其余节点请用 `--force` 缩容。这也包括 PD 重建后不再是成员的 PD 节点
+step-check-topology = 检查 TiUP 能否访问集群的每台机器，否则它无法扩容、reload 或升级。如果所有机器都有响应，这一步就完成了。如果有机器已永久丢失，暂勿移除其上的 TiKV 节点。请先复制仍可读取的磁盘，再附上此命令的输出重新诊断，确认能否安全移除这些 TiKV 节点。该机器上的其余节点请用 `tiup cluster scale-in --force` 移除，包括已不再是 PD 成员的 PD 节点
 step-pod-down = Kubernetes 会自动重启 Pod。请查看事件、所在节点和存储卷，找出这些 Pod 没有运行的原因（{ $link }）
 step-restart-pods = 同时重启这些 Pod：{ $pods }（{ $link }）。其上的 Region 会有数秒不可用。以下查询可确认它们是否已恢复
 step-restart-all-pods = 先重启 PD 的所有 Pod，再重启 TiKV、TiFlash 和 TiDB 的 Pod（{ $link }）

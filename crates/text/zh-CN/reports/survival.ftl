@@ -1,4 +1,4 @@
-## The answer above the table "What does it survive?"
+## The answer above the table "Which failures can the cluster survive?"
 
 survival-if-fails = 如果 { $failure } 发生故障，{ $consequence }。
 survival-if-one-fails = 如果某个{ $kind }（例如 { $failure }）发生故障，{ $consequence }。
@@ -42,7 +42,7 @@ survival-for-example-if = 例如 { $failure } { $count ->
 }
 survival-unknown = 未知
 survival-unknown-because = { $component } 有结果未知的单元格，因为{ $cause }。
-survival-unplaced = 未给出部分 { $component } 节点所在的{ $kind }
+survival-unplaced = 至少有一个 { $component } 节点未给出所在的{ $kind }
 survival-unlisted = 未列出 { $component } 节点
 survival-fails-already = 当前运行的 { $component } 节点已经不足
 survival-tiflash-fails-already = 当前已有 Region 没有可用的 TiFlash 副本
@@ -58,7 +58,7 @@ survival-would-help = 如果{ $changes }，全部数据都能保持可用。
 survival-would-widen = 但这样一来，如果 { $failure } 发生故障，不可用的将是全部数据，而不只是一部分。
 survival-change-replicas = 使用 { $count } 副本
 survival-change-label = 将 `{ $label }` 加入 `location-labels`
-survival-change-isolation = 清除 `isolation-level`
+survival-change-isolation = 清除 PD 的 `isolation-level`（允许多个副本位于同一位置）
 survival-more-disk = TiKV 所需的磁盘空间将增加 { $percent }%。
 survival-same-disk = TiKV 不需要更多磁盘空间。
 survival-less-disk = TiKV 所需的磁盘空间将减少 { $percent }%。

@@ -15,7 +15,7 @@ topology-place-members = 指定位置…
 topology-break = 在沙盒中制造故障 →
 topology-drill-means = “在这个集群上演练值班”会开始一次演练：你将在模拟中修复一个故障，不会发出真实告警。
 topology-keep-names = 保留我的名称
-topology-keep-names-means = 你的主机名和表名会被替换为占位符。选中“保留我的名称”可在实验室中保留它们。
+topology-keep-names-means = 模拟和工单文本会用占位符代替你的主机名和表名。选中“保留我的名称”可在实验室中看到真实名称。
 topology-try-console = 在该集群上制造故障：regionscope console { $file }
 topology-no-state = { $file } 是拓扑文件，不包含集群的状态。查看它能承受哪些故障：regionscope plan { $argument }
 

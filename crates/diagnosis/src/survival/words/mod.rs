@@ -1,4 +1,4 @@
-//! The texts of the table "What does it survive?".
+//! The texts of the table "Which failures can the cluster survive?".
 //!
 //! `cells` words the table itself, `headline` the answer above it, `advice` what would help, and
 //! `notes` what stands below it. This file has the names that they share.

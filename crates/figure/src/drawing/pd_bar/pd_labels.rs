@@ -241,7 +241,7 @@ pub(crate) fn member_status(column: &Column, naming: Naming<'_>) -> Option<Vec<S
     Some(vec![text!(naming, "picture-state-of", stores = store, state = status.name())])
 }
 
-/// A long and a short wording of `state` that also name the stores of `columns`, which have it.
+/// Wordings of `state`, longest first, that also name the stores of `columns`, which have it.
 pub(crate) fn status_with_store_names(
     columns: &[Column],
     state: &str,
@@ -263,10 +263,15 @@ pub(crate) fn status_with_store_names(
             (counted, format!("×{}", stores.len()))
         }
     };
-    // Both wordings become sentences. For a store that PD does not know, there is no state to name.
+    // All wordings become sentences. For a store that PD does not know, there is no state to name.
     let named = |stores: String| match columns[0].pd_status {
         Some(StatusInPd::Unknown) => text!(lang, "picture-no-record-of", stores),
         _ => text!(lang, "picture-state-of", stores, state),
     };
-    vec![named(long), named(short)]
+    let mut wordings = vec![named(long), named(short)];
+    // Beside "store 8", the number in "2 stores" reads as an ID.
+    if ids.len() == 2 && !columns[0].is_lost_zone {
+        wordings.insert(0, named(naming.stores(&ids)));
+    }
+    wordings
 }
