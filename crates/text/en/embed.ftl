@@ -23,7 +23,7 @@ manual-untranslated = This page is available only in English.
 
 front-title = RegionScope: a simulated TiKV cluster in your browser
 front-description = Stop stores, run unsafe recovery, change TiFlash replicas, and compare two TiKV releases side by side.
-incidents-description = Bugs and outages of TiKV, simulated step by step. At any step, you can take over the cluster.
+incidents-description = TiKV bugs and outages, simulated step by step. At any step, you can control the simulated cluster yourself. A store is a server that holds data. A Region is a range of that data. PD coordinates the stores.
 poster-starting = Loading the simulator…
 poster-kept = Loading the simulator. Your click will be applied.
 poster-start = Start the simulation

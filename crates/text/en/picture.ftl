@@ -156,8 +156,8 @@ picture-transfer = Take over
 ## PD
 
 picture-pd-is = (scheduler)
-picture-pd-lists = lists the members
-picture-pd-lists-members-of = lists the members of Region { $region }
+picture-pd-lists = lists the replicas
+picture-pd-lists-members-of = lists the replicas of Region { $region }
 picture-pd-lists-addresses = lists the addresses
 picture-pd-lists-verb = lists
 picture-pd-stores = the stores
@@ -261,19 +261,19 @@ decided-awaited-learner = As forced leader, I waited for *the learner on store {
 decided-awaited-learner-short = I waited for *a learner too*.
 decided-awaited-voters = As forced leader, I waited *only* for *the voters*.
 decided-awaited-voters-short = I waited *only* for *the voters*.
-decided-accepted = I counted *TiFlash stores too* and *let* store { $store } leave.
+decided-accepted = I counted *TiFlash stores too* and *agreed* to remove store { $store }.
 decided-accepted-short = I counted *TiFlash too*.
-decided-uncounted = I *did not count* the stores and *let* store { $store } leave.
+decided-uncounted = I *did not count* the stores and *agreed* to remove store { $store }.
 decided-uncounted-short = I *did not count* the stores.
-decided-refused = I counted *only TiKV stores* and *did not let* store { $store } leave.
+decided-refused = I counted *only TiKV stores* and *refused* to remove store { $store }.
 decided-refused-short = I counted *only TiKV*.
-decided-refused-by-all = I counted *all stores* and *did not let* store { $store } leave.
+decided-refused-by-all = I counted *all stores* and *refused* to remove store { $store }.
 decided-refused-by-all-short = I counted *all stores*.
 decided-move-first = I chose to *move a replica off the Offline store* first.
 decided-move-first-short = *The Offline store* came first.
 decided-learner-first = I chose to *add the missing TiFlash replica* first.
 decided-learner-first-short = *TiFlash* came first.
-decided-empty = Some Regions had not reported, *but I called store { $store } empty*.
+decided-empty = Some Regions had not reported, *but I assumed store { $store } was empty*.
 decided-empty-short = I *assumed store { $store } was empty*.
 decided-awaited-regions = Some Regions had not reported, *so I waited for them*.
 decided-awaited-regions-short = I *waited for all Regions*.
@@ -496,7 +496,7 @@ measure-lost = { $count ->
     [one] write lost
    *[other] writes lost
 }
-measure-state = store { $store } in PD
+measure-state = state of store { $store }
 measure-routes = { $count ->
     [one] wrong Region record in PD
    *[other] wrong Region records in PD
@@ -525,6 +525,7 @@ ranges-last = last
 ranges-from-to = rows from { $from } up to { $to }
 ranges-from-on = rows from { $from } on
 ranges-pd-lists = PD lists
+ranges-region-version = Region { $region } · range version { $version }
 ranges-no-region = No Region
 ranges-none = None
 ranges-awaits-report = waits for a leader's report
@@ -535,10 +536,10 @@ ranges-left-over = left over
 ranges-dead = dead, but still a member
 ranges-dead-short = dead
 ranges-blocks = old replica, blocks Region { $region }
-ranges-blocks-short = old, blocks { $region }
+ranges-blocks-short = blocks Region { $region }
 ranges-old = old
-ranges-from-storage = saved record, no leader
-ranges-from-storage-short = saved, no leader
+ranges-from-storage = old record, no leader
+ranges-from-storage-short = old, no leader
 ranges-rejected = ✕ PD rejects its reports
 ranges-created-empty = created empty
 ranges-empty = empty
@@ -551,8 +552,8 @@ ranges-more-stores = { $count ->
    *[other] { $count } more stores
 }
 ranges-stores-without-rows = { $count ->
-    [one] 1 more store has none of these rows
-   *[other] { $count } more stores have none of these rows
+    [one] 1 unrelated store is not shown
+   *[other] { $count } unrelated stores are not shown
 }
 ranges-faulty-stores = { $count } with a fault
 ranges-count-and-problem = { $counted }, { $problem }

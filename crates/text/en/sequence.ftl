@@ -1,10 +1,10 @@
 # The view Messages. A label is what the sender says, in a few words.
 
 ## Between peers
-message-pre-vote-request = Would you vote for me in term { $term }?
+message-pre-vote-request = Would you vote for me in election term { $term }?
 message-pre-vote-granted = I would
 message-pre-vote-refused = I would not
-message-vote-request = Vote for me in term { $term }
+message-vote-request = Vote for me in election term { $term }
 message-vote-granted = You have my vote
 message-vote-refused = Vote refused
 message-first-entry = First entry of term { $term }
@@ -17,7 +17,7 @@ message-prepare-merge = Entry: prepare to merge into { $region }
 message-commit-merge = Entry: merge in Region { $region }
 message-rollback-merge = Entry: cancel the merge
 message-compact-log = Entry: compact the log
-message-appended = I have the log up to { $index }
+message-appended = I have the log up to entry { $index }
 message-append-refused = I am missing earlier entries
 message-newer-term = I am in term { $term }
 message-heartbeat = Heartbeat
@@ -41,7 +41,7 @@ message-change-leave-joint = leave the joint state
 ## Between a leader and PD
 message-leads = I am leader in election term { $term }
 message-voters = Voters on stores { $voters }
-message-voters-and-learners = Voters: stores { $voters }. Learners: { $learners }
+message-voters-and-learners = Voters: stores { $voters }. Non-voting: { $learners }
 message-joint = Changing the voters to stores { $voters }
 message-new-range = New range, version { $version }
 message-down-peers = Replicas down on store { $stores }
@@ -57,13 +57,13 @@ message-split-refused = No, you cannot split now
 
 ## Unsafe recovery
 message-report = Report: my last log entry is { $index }
-message-forced-report = Report: forced to lead, last entry { $index }
+message-forced-report = Report: now leader, last log entry { $index }
 message-no-replica = Report: I have no replica
 message-plan-report = Plan: only send a report
-message-plan-force = Plan: lead without a majority
+message-plan-force = Plan: become leader without a majority
 message-plan-exit = Plan: end forced leadership, report
 message-plan-destroy = Plan: destroy your replica
-message-plan-demote = Plan: demote stores { $stores }
+message-plan-demote = Plan: demote stores { $stores } (no vote)
 message-plan-demote-none = Plan: demote failed members (empty list)
 message-plan-create = Plan: create an empty Region
 
@@ -98,7 +98,7 @@ message-topic-recovery = recovery messages
 message-topic-others = other messages
 message-count = { $label }, sent { $count } times
 message-repeated = sent again and again
-message-repeated-with-fate = sent again and again; { $fate }
+message-repeated-with-fate = tried again and again; { $fate }
 message-count-ongoing = { $label }, { $count } times so far
 
 ## Why a message had no effect
@@ -108,10 +108,10 @@ message-drop-stopped = store stopped
 message-drop-sender-stopped = sender stopped
 message-drop-no-connection = no connection
 message-drop-no-address = no address
-message-drop-blacklisted = store blacklisted
+message-drop-blacklisted = receiver is blacklisted
 message-drop-queue-full = queue full
 message-drop-paused = paused by DR Auto-Sync
-message-drop-canceled = canceled by the leader
+message-drop-canceled = the leader cancels it
 message-drop-destroyed = replica destroyed
 message-drop-no-peer = no replica there
 message-drop-sender-removed = sender is not a member
@@ -155,7 +155,7 @@ sequence-later-rows = Later
 
 ## The picture of a decision
 sequence-command = The administrator's command
-sequence-answer-to = Answer to { $command }
+sequence-answer-to = Result of “{ $command }”
 sequence-accepted = Accepted
 sequence-refused = Refused
 sequence-refused-recovering = Refused: a recovery is still running

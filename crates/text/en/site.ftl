@@ -2,7 +2,7 @@
 
 ## Figure
 
-figure-before = { $program } build before { $next }
+figure-before = { $program } pre-{ $next } dev build
 figure-master = Master branch
 figure-proposed = Proposed fix
 figure-unreleased = unreleased
@@ -45,8 +45,8 @@ affected-not-known = { $count ->
 }
 affected-no-fix = No fix is released
 affected-other-bug = { $count ->
-    [one] In this release, the story hits another bug:
-   *[other] In this release, the story hits other bugs:
+    [one] In your release, this failure also triggers another bug:
+   *[other] In your release, this failure also triggers other bugs:
 }
 affected-other-bugs-short = In your release, the failure in this incident also triggers
 affected-caveat = These results are simulated and cover only these incidents, not all known bugs.
@@ -70,7 +70,7 @@ figure-back = Back
 figure-next = Next
 figure-next-story = Next story
 figure-begin = Start the story
-figure-unknown = The address asks for { $asked }, which does not exist. Available: { $known }
+figure-unknown = This link asks for { $asked }, which does not exist. You can choose from: { $known }
 figure-step = Step { $step } of { $count }
 figure-full-screen = Full screen
 figure-lab = Open in the lab
@@ -128,23 +128,23 @@ fix-stored-regions = PD trusts the leader's report over its own saved record of 
 fix-snapshot-cancel = new writes no longer cancel a snapshot
 fix-missing-learner = PD adds the missing TiFlash replica first
 fix-recovery-timeout = PD ends an unsafe recovery when its timeout expires
-site-fix-before = a build before { $next }
+site-fix-before = a development build before { $next }
 site-fix-pull-request = Pull request { $name }
 site-fix-proposed = This fix is our proposal and is not in any release.
 site-fix-unreleased = Fixed in the master branch, but not yet in any release.
 site-fix-released = Fixed in { $release }.
 site-fix-also-in = Fixed in { $release }. The story shows { $shown }, which has the same fix.
-site-fix-also-in-master = Fixed in { $release }. The story shows the master branch, which has the same fix.
+site-fix-also-in-master = Fixed in { $release }. The story shows the development (master) branch, which has the same fix.
 site-fix-simulated = { $count ->
     [one] In the simulation, this change alone is enough to fix the bug.
-   *[other] In the simulation, both changes are needed to fix the bug.
+   *[other] In the simulation, the fix needs both pull requests.
 }
 site-fix-play = { $count ->
-    [one] Play { $release } with only this change
-   *[other] Play { $release } with only these changes
+    [one] Simulate { $release } with only this fix applied
+   *[other] Simulate { $release } with only these changes applied
 }
 site-cures = Repair, simulated on { $release }
-site-prevention = Prevention, simulated on { $release }
+site-prevention = How to prevent the outage (simulated on { $release })
 timeline-outages = Write outages (simulated): { $lengths }
 timeline-no-outage = No write outage so far
 
@@ -155,18 +155,18 @@ closing-address = Try it yourself
 closing-qr-code = QR code of the address
 closing-simulated-on = Simulated on { $release }
 site-show-moment = Show this moment
-site-simulated = All pictures and numbers are simulated. The simulation uses TiKV’s own Raft library, and models of PD, TiKV and TiDB that were checked against a real PD.
+site-simulated = All pictures and numbers are simulated. The simulation uses TiKV’s own Raft library and models of PD, TiKV and TiDB. We compared its results with those of a real PD.
 site-repair = Repair the cluster
-site-prevent = Prevent the failure
+site-prevent = Prevent the outage
 site-own-cluster = Or experiment: start with a healthy cluster and stop its stores one by one
 notes-as-expected = ✓ The simulation still does what this step says
 notes-not-as-expected = ✕ The simulation no longer does what this step says
-site-offline = Make available offline
+site-offline = Save this site for offline use
 site-is-offline = Available offline
 site-downloading = Downloading…
 site-offline-failed = The download failed. Try again
 site-not-kept = This page is not available offline
-site-not-kept-how = The site cannot be reached, and your browser has not stored this page. When you are online again, select “Make available offline” at the bottom of an incident or of the manual. That stores all pages.
+site-not-kept-how = The site cannot be reached, and your browser has not stored this page. When you are online again, select “Save this site for offline use” at the bottom of an incident or of the manual. That stores all pages.
 site-planner-not-loaded = The code that checks your files could not be downloaded. Check the network and choose the files again. If the site was updated meanwhile, reload the page.
 site-planner-no-worker = This browser did not start the web worker that reads your files. An extension or a policy may block it: allow workers for this site, use another browser, or run regionscope diagnose.
 site-planner-no-wasm = This browser has no WebAssembly, which this page needs to read your files. A security setting or a policy may have turned it off: allow it for this site, use another browser, or run regionscope diagnose.
@@ -187,7 +187,7 @@ dial-run-title = { $label }: { $value }
 dial-release-and = { $release }, { $words }
 dial-at-end = at the end
 dial-result = The bug appears in { $count } of { $runs } runs
-dial-legend = Each value has five simulated runs: ✕ has the bug, ✓ does not.
+dial-legend = We simulated each case five times. ✕: the bug appeared. ✓: it did not.
 dial-pictured = The picture shows the underlined run.
 dial-caveat = A real cluster can have different thresholds, so do not treat any value here as a safe setting.
 dial-play = Play this run
@@ -198,8 +198,8 @@ dial-not-loaded = The pictures could not be downloaded. Move the slider to try a
 real-heading = On a real cluster
 real-reproduced = Bug reproduced on real TiKV and PD
 real-reproduced-short = Bug seen on real TiKV
-real-other-timing = Bug reproduced on real TiKV and PD, with the story’s timing changed
-real-other-timing-short = Bug seen on real TiKV, with the story’s timing changed
+real-other-timing = Bug reproduced on real TiKV and PD, but only with different timing
+real-other-timing-short = Bug seen on real TiKV, but only with different timing
 real-modelled = Simulated only, based on the source code
 real-modelled-short = Simulated only
 real-held = Fix confirmed on a real cluster
@@ -212,10 +212,10 @@ real-agreed = A real cluster gave the same result
 real-contradicted = A real cluster gave a different result
 real-only-simulated = Simulated only
 real-bug = The bug
-real-bug-not-tried = We have not tried to reproduce this bug on real programs.
+real-bug-not-tried = We have not tried to reproduce this bug on a real cluster.
 real-fix = The fix
 real-cures = The repairs
-real-cures-tried = { $tried } of { $count } tried on a real cluster
+real-cures-tried = Repairs tested on a real cluster: { $tried } of { $count }
 real-cures-show = Show each repair with its result
 real-tried-on = Tried on { $programs }
 real-limits = Each result comes from one test run on one machine, with long waits shortened. The tests used no real TiFlash or TiDB. They used the deployment tool TiUP only where a result says so.
@@ -225,7 +225,12 @@ real-limits-modelled = This story is simulated only: we have not reproduced its 
 real-method = How we tested, with recordings of the runs
 real-finding = This project found the bug: steps and cause
 real-found-here = Found by this project
-real-legend = “Bug seen on real TiKV”: we reproduced it on real TiKV and PD, without TiFlash or TiDB, and not always with the story’s release. “With the story’s timing changed”: the bug appeared only when we changed the timing of the story’s steps. “Simulated only”: the story is based on the source code, and we have not reproduced the bug. ✕ marks a release with the bug, and ✓ marks the releases with the fix. A “Proposed fix” is ours and is in no release. Release numbers that begin with 26 are newer than 8.5.
+real-legend-seen = “Bug seen on real TiKV” means that we reproduced the bug on real TiKV and PD, sometimes in another release. The tests used no TiDB, and a TiKV store stood in for TiFlash.
+real-legend-timing = “Only with different timing” means that the bug appeared only after we changed the timing of the story’s steps.
+real-legend-simulated = “Simulated only” means that the story is based on the source code. We have not reproduced the bug.
+real-legend-marks = ✕ marks a release with the bug, and ✓ marks the releases with the fix.
+real-legend-proposed = A “Proposed fix” is our own proposal. No release has it, so you cannot install it.
+real-legend-numbers = Release numbers that begin with 26 are newer than 8.5.
 
 ## Glossary
 

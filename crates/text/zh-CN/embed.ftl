@@ -23,7 +23,7 @@ manual-untranslated = 本页暂无中文版，以下为英文原文。
 
 front-title = RegionScope：浏览器中的 TiKV 集群模拟器
 front-description = 停止 store、执行 unsafe recovery、修改 TiFlash 副本，并排比较两个 TiKV 版本。
-incidents-description = 逐步模拟 TiKV 的 bug 和故障。你可以在任意一步接手操作集群。
+incidents-description = 逐步模拟 TiKV 的 bug 和故障。你可以在任意一步亲手操作模拟集群。store 是存放数据的服务器，Region 是其中的一段数据，PD 负责协调各个 store。
 poster-starting = 正在加载模拟器…
 poster-kept = 正在加载模拟器，随后执行你的操作。
 poster-start = 启动模拟集群

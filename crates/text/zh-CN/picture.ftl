@@ -470,6 +470,7 @@ ranges-last = 末行
 ranges-from-to = 从 { $from } 到 { $to } 之前
 ranges-from-on = 从 { $from } 到末行
 ranges-pd-lists = PD 记录
+ranges-region-version = Region { $region } · 范围版本 { $version }
 ranges-no-region = 没有 Region
 ranges-none = 无
 ranges-awaits-report = 等待 leader 上报

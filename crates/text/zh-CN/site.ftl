@@ -2,7 +2,7 @@
 
 ## 图
 
-figure-before = { $program } { $next } 之前
+figure-before = { $program } { $next } 开发版
 figure-master = master 分支
 figure-proposed = 建议的修复
 figure-unreleased = 尚未发布
@@ -104,7 +104,7 @@ fix-stored-regions = PD 以 Leader 的上报为准，丢弃已存储的 Region
 fix-snapshot-cancel = 新的写入不再导致快照被取消
 fix-missing-learner = PD 先补齐缺少的 TiFlash 副本
 fix-recovery-timeout = unsafe recovery 超时后，PD 会结束它
-site-fix-before = { $next } 之前的版本
+site-fix-before = { $next } 之前的开发版
 site-fix-pull-request = PR { $name }
 site-fix-proposed = 这个修复是我们的建议，尚未进入任何版本。
 site-fix-unreleased = 已在 master 分支中修复，尚未进入任何版本。
@@ -201,7 +201,12 @@ real-limits-modelled = 这个故事是模拟的：我们没有在真实发布的
 real-method = 方法与实测记录（英文）
 real-finding = 本项目发现的 bug：复现步骤与原因（英文）
 real-found-here = 本项目发现
-real-legend = “Bug 已实测复现”：我们在真实的 TiKV 和 PD 上复现了这个 bug，未使用 TiFlash 和 TiDB，版本也不一定与故事相同。“时序不同”：完全按故事的步骤实测时没有出现。“仅经过模拟”：参照源码建模，尚未实测复现。✕ 表示有这个 bug 的版本，✓ 表示已修复的版本。“建议的修复”由本项目提出，尚未进入任何版本。以 26 开头的版本比 8.5 更新。
+real-legend-seen = “Bug 已实测复现”：我们在真实的 TiKV 和 PD 上复现了这个 bug，版本不一定与故事相同。测试未使用 TiDB，并用一个 TiKV store 代替 TiFlash。
+real-legend-timing = “时序不同”：完全按故事的步骤实测时没有出现。
+real-legend-simulated = “仅经过模拟”：参照源码建模，尚未实测复现。
+real-legend-marks = ✕ 表示有这个 bug 的版本，✓ 表示已修复的版本。
+real-legend-proposed = “建议的修复”由本项目提出，尚未进入任何版本。
+real-legend-numbers = 以 26 开头的版本比 8.5 更新。
 
 ## 术语表
 

@@ -11,7 +11,7 @@ fn all_releases_answer_and_a_search_can_be_cancelled() -> Result<()> {
     browser.visit("?incident=pd-10350&a=8.5.8&at=400000")?;
     click_in_menu(&browser, "releases", "all-releases")?;
     browser.wait_until("the answer", || Ok(browser.count("[data-testid=strip]")? == 1))?;
-    wait_for_text(&browser, "[data-testid=strip]", "The fix is on the master branch")?;
+    wait_for_text(&browser, "[data-testid=strip]", "The development (master) branch has it")?;
     browser.find(".strip summary")?.click()?;
     browser.find(".strip details [data-release=master].says-yes")?.click()?;
     browser.find(".strip-rows [data-release=master]")?;

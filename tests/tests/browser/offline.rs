@@ -210,7 +210,7 @@ fn a_page_that_is_not_kept_says_how_to_keep_it() -> Result<()> {
         }
         disconnect(browser, site)?;
         for (page, button) in
-            [("course/", "Make available offline"), ("zh/course/", "设为离线可用")]
+            [("course/", "Save this site for offline use"), ("zh/course/", "设为离线可用")]
         {
             browser.go(&format!("{root}{page}"))?;
             ensure!(browser.find("#not-kept")?.text()?.contains(button), "{page} names no button");

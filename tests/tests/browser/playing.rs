@@ -67,12 +67,12 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
     ensure!(has(&playing, "words", "Now: "), "{playing}");
     let last = browser.execute("return samples.at(-1)", &[])?;
     ensure!(has(&last, "words", "Now: waiting 2 minutes."), "{last}");
-    for (text, is_shown) in [("before 6.1.0", true), ("100%", false)] {
+    for (text, is_shown) in [("pre-6.1.0", true), ("100%", false)] {
         ensure!(has(&playing, "picture", text) == is_shown, "{text}: {playing}");
     }
     let at_rest = browser.execute("return sample()", &[])?;
     ensure!(at_rest["isGray"] == false && at_rest["canReplay"] == true, "{at_rest}");
-    ensure!(has(&at_rest, "words", "but lost the rows") && has(&at_rest, "picture", "100%"));
+    ensure!(has(&at_rest, "words", "the rows are lost") && has(&at_rest, "picture", "100%"));
     Ok(())
 }
 

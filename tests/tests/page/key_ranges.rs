@@ -286,7 +286,7 @@ fn a_stopped_store_without_these_rows_is_counted_as_a_fault() {
 
     let words = words(&play.picture(&stock(&play), DESKTOP));
 
-    assert!(words.contains("none of these rows, 1 with a fault"), "{words}");
+    assert!(words.contains("not shown, 1 with a fault"), "{words}");
 }
 
 #[test]

@@ -46,7 +46,7 @@ mod slow {
         for words in [
             "<p>TiKV and PD 8.5.2</p>",
             "The test used a TiKV store in place of TiFlash.",
-            "2 of 4 tried",
+            "tested on a real cluster: 2 of 4",
         ] {
             assert!(story.contains(words), "{words}");
         }
@@ -64,7 +64,7 @@ mod slow {
         };
         let story = Story::from_scenario(&library::load("tikv-19980").expect("it is an incident"));
         let file = single_file(&story, Lang::En, &bundle()).expect("the bundle is complete");
-        assert!(note(&file).contains("the one run with 10 s ended well"));
+        assert!(note(&file).contains("Our one run on real TiKV 8.5.7 did not"));
         assert!(!note(page("incidents/tikv-18440.html")).contains("one minute"));
     }
 
@@ -95,7 +95,7 @@ mod slow {
         let labels = labels.concat();
         assert_eq!(labels.len(), 6, "above the story, in a frame, and on the closing slide");
         assert!(
-            labels.iter().all(|label| label.ends_with(", with the story’s timing changed")),
+            labels.iter().all(|label| label.ends_with(", but only with different timing")),
             "{labels:?}"
         );
         let limits = texts_after(&file, "\"real-limits")[0];

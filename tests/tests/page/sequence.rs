@@ -157,7 +157,7 @@ fn a_card_has_the_names_of_raft_rs_and_kvproto() {
     assert_eq!(fields(&vote)[..2], ["message.term = 7", "message.log_term = 6"]);
     assert!(vote.trigger.is_some_and(|trigger| trigger.contains("MsgRequestPreVoteResponse")));
 
-    let plan = Played::after(RECOVERY).card("Plan: lead");
+    let plan = Played::after(RECOVERY).card("Plan: become leader");
     assert_eq!(
         (plan.name.as_str(), plan.route.as_str()),
         ("StoreHeartbeatResponse", "PD → TiKV 3")
@@ -263,7 +263,7 @@ fn a_look_line_selects_the_messages_and_is_written_again() {
     let step = story.steps.last().expect("it has steps");
     for (size, route) in [(Size::new(1140, 500), "TiKV 2"), (Size::new(296, 500), "→")] {
         let drawing = step.drawing(size, Lang::En);
-        assert!(drawing.texts().any(|text| text == "Vote for me in term 7"));
+        assert!(drawing.texts().any(|text| text == "Vote for me in election term 7"));
         assert!(drawing.texts().any(|text| text.contains(route)));
         assert!(
             drawing.summary.contains("to PD: I am leader in election term 7"),

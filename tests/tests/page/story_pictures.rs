@@ -204,7 +204,7 @@ mod slow {
             for (played, step) in story.steps.iter().zip(&story.scenario.steps) {
                 let expected: &[&str] = match drawing_kind(step) {
                     _ if played.scene.shows_both_pd_lists() => &["Members", "Stores"],
-                    DrawingKind::OneRegion => &["lists the members"],
+                    DrawingKind::OneRegion => &["lists the replicas"],
                     DrawingKind::KeyRanges => &["PD lists"],
                     DrawingKind::Lookup => &["address"],
                     DrawingKind::WholeCluster => &["lists the stores"],

@@ -82,7 +82,7 @@ fn own_cases() -> usize {
 /// The departures that FIDELITY.md names above its table, and not in the rows.
 const USUAL_DEPARTURES: [&str; 2] = [
     "The test used a TiKV store in place of TiFlash.",
-    "The test combined consecutive ALTER statements into one change.",
+    "The test applied the story’s consecutive SET TIFLASH REPLICA statements as one change.",
 ];
 const USUAL_PROGRAMS: &str = "TiKV and PD 8.5.2";
 

@@ -28,12 +28,12 @@ fn the_diagram_begins_with_the_last_step_unless_another_time_is_given() {
     let (status, last_step) = render("--format mermaid --region 10");
     assert_eq!(status, Some(0), "{last_step}");
     assert!(
-        last_step.contains("Vote for me in term 7") && !last_step.contains("term 6"),
+        last_step.contains("Vote for me in election term 7") && !last_step.contains("term 6"),
         "{last_step}"
     );
 
     let (_, whole_run) = render("--format mermaid --region 10 --from 0s");
-    assert!(whole_run.contains("s1->>s2: 00:00 Vote for me in term 6"), "{whole_run}");
+    assert!(whole_run.contains("s1->>s2: 00:00 Vote for me in election term 6"), "{whole_run}");
 }
 
 #[test]

@@ -115,7 +115,12 @@ mod tests {
         let fixed = "group 8.5.2 8.5.4\nfact unavailable a.b\ngroup 8.5.5 8.5.7 8.5.8";
         assert_eq!(
             chart(fixed, other),
-            ["Can a.b be written?", "Affected", "Not affected", "Not affected, but writes fail"]
+            [
+                "Do writes to a.b succeed?",
+                "Affected",
+                "Not affected",
+                "Not affected, but writes fail"
+            ]
         );
     }
 

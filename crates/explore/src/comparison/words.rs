@@ -12,7 +12,7 @@ use super::{Boundary, Comparison, HarmQuestion, ReleaseAnswer};
 use crate::{HarmKind, OutcomeFact, RunOutcome};
 
 impl ReleaseAnswer {
-    /// A few words, such as "Affected, and writes fail".
+    /// A few words, such as "Affected. In addition, writes fail".
     pub fn text(self, lang: Lang) -> String {
         match self {
             ReleaseAnswer::Yes => text!(lang, "answer-not-affected"),

@@ -27,6 +27,16 @@ const GROUPS: [(Option<IncidentGroup>, &str); 5] = [
     (None, "incidents-other"),
 ];
 
+/// The text keys of the legend below the list. Each explains one mark.
+const LEGEND_KEYS: [&str; 6] = [
+    "real-legend-seen",
+    "real-legend-timing",
+    "real-legend-simulated",
+    "real-legend-marks",
+    "real-legend-proposed",
+    "real-legend-numbers",
+];
+
 /// The step that a story's title describes, for its thumbnail: usually an incident's
 /// last step, or the step of the first cause in an act of the tour.
 pub(crate) fn thumbnail_step(story: &Story) -> Option<&PlayedStep> {
@@ -71,7 +81,9 @@ pub(crate) fn list(stories: &[&Scenario], place: PageContext<'_>) -> Html {
             { for featured.into_iter().map(|story| featured_card(story, place)) }
             { for GROUPS.map(section) }
             if place.has_library {
-                <p class="incidents-legend">{ place.lang.text("real-legend") }</p>
+                <div class="incidents-legend">
+                    { for LEGEND_KEYS.map(|key| html! { <p>{ place.lang.text(key) }</p> }) }
+                </div>
             }
         </main>
     }

@@ -64,6 +64,7 @@ pub(super) fn bar_names(bar: &RangeBar, lang: Lang) -> Vec<String> {
     }
     let mut names = match bar.version {
         Some(version) => vec![
+            text!(lang, "ranges-region-version", region, version),
             format!("Region {region} · version {version}"),
             format!("Region {region} · v{version}"),
             format!("{region} · v{version}"),
@@ -111,7 +112,7 @@ pub(super) fn bar_notes(bar: &RangeBar, lang: Lang) -> Vec<String> {
     texts(keys, lang)
 }
 
-/// A bar in full: "Region 20 · version 50: rows from first on, before the split".
+/// A bar in full: "Region 20 · range version 50: rows from first on, before the split".
 pub(crate) fn describe_bar(
     ranges: &KeyRanges,
     bar: &RangeBar,

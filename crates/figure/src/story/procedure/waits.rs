@@ -60,6 +60,7 @@ fn wait_instruction(condition: &Condition, lang: Lang) -> String {
         // The goal is inserted after "Wait until". These goals begin with a name, which keeps its
         // capital letter. All others get a lower-case first letter in English.
         Condition::Healthy(_)
+        | Condition::Available(_)
         | Condition::Alert(_)
         | Condition::PdHasLeader
         | Condition::PdMembersRun(_)
@@ -101,7 +102,7 @@ mod tests {
                 "zones a.b at least 3",
                 "the number of zones with a replica is at least 3 for each Region of a.b",
             ),
-            ("available a.b", "the TiFlash replicas of a.b are available according to TiDB"),
+            ("available a.b", "TiDB reports the TiFlash replicas of a.b as available"),
         ] {
             let Ok(Request::Wait(Wait::Until { condition, .. })) =
                 scenario::parse(&format!("wait until {condition}"))
