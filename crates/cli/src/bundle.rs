@@ -13,8 +13,8 @@ static BUILT_IN: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/bundle.r
 /// The source of the lab and the planner.
 #[derive(Args)]
 pub(crate) struct BundleSource {
-    /// Use the web simulator from this folder, which holds a built RegionScope site [default: the
-    /// one embedded in the program, or the folder `dist` if none is embedded]
+    /// Use the RegionScope website in this folder [default: the website built into the program, or
+    /// the folder `dist` if the program has no website]
     #[arg(long, value_name = "FOLDER")]
     site: Option<PathBuf>,
 }

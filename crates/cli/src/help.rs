@@ -34,19 +34,28 @@ pub(crate) const RUN: Examples = &[
 ];
 pub(crate) const CONTRAST: Examples = &[
     ("regionscope contrast 18440", "Compare the releases before and after the fix"),
-    ("regionscope contrast 18440 --full", "Also print the equal values and every expectation"),
+    (
+        "regionscope contrast 18440 --full",
+        "Also print the equal results, and what the scenario predicts",
+    ),
     ("regionscope contrast mine.scn --a 7.5.0 --b 8.5.8", "Compare two releases of your choice"),
 ];
 pub(crate) const RELEASES: Examples = &[
     ("regionscope releases 18440", "Show which releases have this bug, and what fixed it"),
-    ("regionscope releases mine.scn --tikv 7.5.2", "Show which upgrade from 7.5.2 helps"),
+    (
+        "regionscope releases mine.scn --tikv 7.5.2",
+        "Show which upgrade from 7.5.2 avoids the problem",
+    ),
 ];
 pub(crate) const SEARCH: Examples = &[
     (
         "regionscope search playground --a 8.5.2 --b 8.5.8 --time 10s",
         "Search for ten seconds for differences between two releases",
     ),
-    ("regionscope search cluster --a 7.5.2", "Find the fewest failures that harm a real cluster"),
+    (
+        "regionscope search cluster --a 7.5.2",
+        "Simulate the cluster saved in the folder `cluster`, and find its weak spots",
+    ),
     (
         "regionscope search mine.scn --tries 500 --seed 7 --json",
         "Fix the seed and the number of tries, to get the same results every time",
@@ -83,7 +92,7 @@ pub(crate) const PLAN: Examples = &[
 ];
 pub(crate) const SNAPSHOT: Examples = &[
     ("regionscope snapshot --pd http://10.0.1.10:2379 cluster", "Save into the folder `cluster`"),
-    ("regionscope plan cluster", "Plan from the saved files, without access to PD"),
+    ("regionscope plan cluster", "Plan a recovery from the saved files, without access to PD"),
     (
         "regionscope snapshot --pd https://10.0.1.10:2379 --cacert ca.pem --cert client.pem \
          --key client-key.pem cluster",
@@ -103,7 +112,7 @@ pub(crate) const RENDER: Examples = &[
     ("regionscope render 18440 --format mermaid --lang zh", "Print a Region's messages in Chinese"),
 ];
 pub(crate) const SERVE: Examples = &[
-    ("regionscope serve --open", "Serve this machine only and open a browser"),
+    ("regionscope serve --open", "Accept only local connections and open a browser"),
     ("regionscope serve --host 0.0.0.0", "Let other machines on the network connect"),
 ];
 pub(crate) const SITE: Examples =
@@ -111,11 +120,11 @@ pub(crate) const SITE: Examples =
 pub(crate) const FIGURE: Examples = &[
     ("regionscope figure 18440 --out docs/figure", "Write the pages into a folder for a web host"),
     ("regionscope figure 18440 --single-file", "Write one HTML file that works offline"),
-    ("regionscope figure basics 18440 --single-file", "Join two stories into one talk"),
+    ("regionscope figure basics 18440 --single-file", "Join two scenarios into one slide show"),
 ];
 pub(crate) const LIST: Examples = &[
     ("regionscope list", "Print the list as text"),
-    ("regionscope list --tikv 7.5.6", "Say which incidents affect this release"),
+    ("regionscope list --tikv 7.5.6", "Show which built-in incidents can happen in 7.5.6"),
     ("regionscope list --json", "Print the list as JSON"),
 ];
 pub(crate) const CONFORM: Examples =
@@ -157,17 +166,46 @@ pub(crate) fn examples(examples: Examples) -> StyledStr {
 
 /// The examples of `search`, and its exit codes.
 pub(crate) fn search_epilog() -> StyledStr {
-    let codes = "0   the search found nothing\n  1   the search found something\n  \
+    let codes = "0   no difference between the releases and no weak spot was found\n  \
+                 1   the releases differ, or failures made a table unavailable or lost a write\n  \
                  64  wrong usage, or a file cannot be read or written";
     format_epilog(SEARCH, codes)
 }
 
+/// What the exit codes from 0 upwards mean for a command that checks a result.
+pub(crate) type ExitCodes = &'static [&'static str];
+
+const STOPPED_EARLY: &str = "no result: the simulation was too long and was stopped early";
+
+pub(crate) const ALL_CODES: ExitCodes = &[
+    "the command succeeded and found no problem",
+    "the command found a problem, such as a fault in the cluster or a wrong answer",
+    "no result: input data is missing, or the simulation was too long and was stopped early",
+];
+pub(crate) const SCENARIO_CODES: ExitCodes = &[
+    "the results are as the scenario predicts, even if it predicts a bug",
+    "a result differs from what the scenario predicts or requires",
+    STOPPED_EARLY,
+];
+pub(crate) const PRECHECK_CODES: ExitCodes = &[
+    "it is safe to change the number of TiFlash replicas",
+    "it is not safe to change the number of TiFlash replicas",
+    STOPPED_EARLY,
+];
+pub(crate) const CONFORM_CODES: ExitCodes = &["every test case passed", "a test case failed"];
+pub(crate) const CHECK_CODES: ExitCodes =
+    &["every checked lesson or drill works", "a lesson or drill does not work"];
+pub(crate) const VERIFY_CODES: ExitCodes = &[
+    "every answer solves its exercise; with --by-student, every student passed",
+    "an answer was not accepted, or none was found; with --by-student, a student did not pass",
+];
+
 /// The examples and the exit codes of a command that checks whether a result is as expected.
-pub(crate) fn examples_and_exit_codes(examples: Examples) -> StyledStr {
-    let codes = "0   all checks passed\n  1   a check failed, or the outcome is not as expected\n  \
-                 2   in some commands: data is missing, or a limit stopped the run\n  \
-                 64  wrong usage, an invalid input file, or output that cannot be written";
-    format_epilog(examples, codes)
+pub(crate) fn examples_and_exit_codes(examples: Examples, meanings: ExitCodes) -> StyledStr {
+    let mut lines: Vec<_> =
+        meanings.iter().enumerate().map(|(code, meaning)| format!("{code}   {meaning}")).collect();
+    lines.push("64  wrong usage, an invalid input file, or output that cannot be written".into());
+    format_epilog(examples, &lines.join("\n  "))
 }
 
 /// The examples of `diagnose`, and its exit codes.
@@ -182,8 +220,8 @@ pub(crate) fn diagnose_epilog() -> StyledStr {
 /// The examples of `plan`, and its exit codes.
 pub(crate) fn plan_epilog() -> StyledStr {
     let codes = "0   every Region has its majority\n  1   a Region has lost its majority\n  \
-                 2   there is not enough data, or a store without heartbeats is not treated \
-                 as failed\n  \
+                 2   there is not enough data, or --failed leaves out a store that sends \
+                 no heartbeats\n  \
                  64  wrong usage, or output that cannot be written";
     format_epilog(PLAN, codes)
 }

@@ -49,7 +49,7 @@ use crate::subcommands::{
 #[command(name = "regionscope", version, after_help = help::examples(help::ALL))]
 // Without `bin_name`, the help would say `regionscope.exe` on Windows.
 #[command(bin_name = "regionscope")]
-#[command(after_long_help = help::examples_and_exit_codes(help::ALL))]
+#[command(after_long_help = help::examples_and_exit_codes(help::ALL, help::ALL_CODES))]
 struct Arguments {
     #[command(subcommand)]
     command: CliCommand,
@@ -59,35 +59,35 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum CliCommand {
-    /// Serve the RegionScope website: the playground, the lab, the incidents and "Check your
-    /// cluster". Needs no internet access
+    /// Start a local web server for the RegionScope website, with its simulator, lessons, incidents
+    /// and cluster check. Needs no internet access
     #[command(after_help = help::examples(help::SERVE))]
     Serve(serve::Options),
-    /// Write the site into a folder, as static files for any web host
+    /// Write the RegionScope website into a folder, as static files for any web host
     #[command(after_help = help::examples(help::SITE))]
     Site(site::Options),
-    /// Run a scenario in one release and print its commands, their output and the outcome
-    #[command(after_help = help::examples_and_exit_codes(help::RUN))]
+    /// Simulate a scenario in one TiKV release and print its commands, their output and the outcome
+    #[command(after_help = help::examples_and_exit_codes(help::RUN, help::SCENARIO_CODES))]
     Run(run::Options),
-    /// Run a scenario in two releases and show how and why the outcomes differ
-    #[command(after_help = help::examples_and_exit_codes(help::CONTRAST))]
+    /// Simulate a scenario in two TiKV releases and show how and why the outcomes differ
+    #[command(after_help = help::examples_and_exit_codes(help::CONTRAST, help::SCENARIO_CODES))]
     Contrast(contrast::Options),
-    /// Run a scenario in every release and report which releases are affected
+    /// Simulate a scenario in every TiKV release and report which releases have the problem
     #[command(after_help = help::examples(help::RELEASES))]
     Releases(releases::Options),
-    /// Try random failures, to find where two releases differ, or which failures harm a cluster
+    /// Simulate random failures to find differences between two releases or weak spots in a cluster
     #[command(after_help = help::search_epilog())]
     Search(search::Options),
-    /// Check whether the TiFlash replicas of a table can be changed safely
-    #[command(after_help = help::examples_and_exit_codes(help::PRECHECK))]
+    /// Check whether it is safe to change a simulated table's number of TiFlash replicas
+    #[command(after_help = help::examples_and_exit_codes(help::PRECHECK, help::PRECHECK_CODES))]
     Precheck(precheck::Options),
     /// Report a real cluster's faults, their causes and the commands that repair them. Does not
     /// change the cluster
     #[command(after_help = help::diagnose_epilog())]
     Diagnose(diagnose::Options),
     /// Report what `unsafe remove-failed-stores` would do to a real cluster, and what the
-    /// alternatives are. For a TiUP topology, report which failures it survives. Does not change
-    /// the cluster
+    /// alternatives are. Given a TiUP topology file, report which failures that cluster would
+    /// survive. Does not change the cluster
     #[command(after_help = help::plan_epilog())]
     Plan(plan::Options),
     /// Save a real cluster's state from PD, for `diagnose` and `plan`. Does not change the cluster
@@ -102,20 +102,21 @@ enum CliCommand {
     /// Write web pages that show a scenario step by step, for documentation or a talk
     #[command(after_help = help::examples(help::FIGURE))]
     Figure(figure::Options),
-    /// Export a run as an image, a sequence diagram, a trace or a log
+    /// Export a simulation as an image, a sequence diagram, a trace or a log
     #[command(after_help = help::examples(help::RENDER))]
     Render(render::Options),
     /// List the built-in incidents and clusters, and the simulated releases
     #[command(after_help = help::examples(help::LIST))]
     List(list::Options),
     /// Run test cases of unsafe recovery against the simulated PD
-    #[command(after_help = help::examples_and_exit_codes(help::CONFORM))]
+    #[command(after_help = help::examples_and_exit_codes(help::CONFORM, help::CONFORM_CODES))]
     Conform(conform::Options),
-    /// Test your own lessons, or the built-in lessons and drills, by playing them
-    #[command(after_help = help::examples_and_exit_codes(help::CHECK))]
+    /// For course authors: play lessons and drills (practice incidents) automatically to check that
+    /// they work
+    #[command(after_help = help::examples_and_exit_codes(help::CHECK, help::CHECK_CODES))]
     Check(check::Options),
-    /// Replay students' answers and print a table that shows which answers solve their exercise
-    #[command(after_help = help::examples_and_exit_codes(help::VERIFY))]
+    /// Grade students' answers by replaying their commands in the simulator
+    #[command(after_help = help::examples_and_exit_codes(help::VERIFY, help::VERIFY_CODES))]
     Verify(verify::Options),
     /// Pack a course as a SCORM 1.2 package, so that a learning platform records who has passed
     #[command(after_help = help::examples(help::SCORM))]

@@ -32,12 +32,12 @@ const MAX_QUOTED_LINE_BYTES: usize = 200;
 /// What to run, and how long.
 #[derive(Args)]
 pub(crate) struct ScenarioSource {
-    /// The scenario to run: the ID or number of an incident (see `regionscope list`), the URL of
-    /// its issue, a scenario or run file, a TiUP topology, a link from the lab, or `-` for standard
-    /// input
+    /// What to simulate. Name a built-in incident by its ID, number or issue URL (see `regionscope
+    /// list`). Or give a scenario file, a saved simulation, a TiUP topology file, or a link shared
+    /// from the RegionScope website. `-` reads standard input
     #[arg(add = ArgValueCompleter::new(help::complete_scenario))]
     pub(crate) scenario: String,
-    /// The seed of the simulation [default: the seed of the scenario]
+    /// The random seed of the simulation [default: the seed of the scenario]
     #[arg(long)]
     pub(crate) seed: Option<u64>,
 }

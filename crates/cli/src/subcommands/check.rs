@@ -25,7 +25,7 @@ pub(crate) struct Options {
     /// The lessons to check, as files, links or IDs. For a course's file or link, all of its
     /// lessons are checked [default: all built-in lessons and drills]
     lessons: Vec<String>,
-    /// Check variants 0 to N-1 of each lesson
+    /// Check the first N variants of each lesson, numbered from 0
     #[arg(long, value_name = "N", default_value_t = 3)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=10_000))]
     variants: u32,

@@ -39,9 +39,10 @@ const MAX_ECHOED_CHARS: usize = 1_000;
 /// The cluster, and its moment.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Open the cluster of this scenario. It takes the same values as `regionscope run`. The
-    /// default is a small, healthy cluster
-    #[arg(default_value = "own-cluster", add = ArgValueCompleter::new(help::complete_scenario))]
+    /// The incident, scenario file, TiUP topology or link whose cluster to simulate [default: a
+    /// small, healthy cluster]
+    #[arg(default_value = "own-cluster", hide_default_value = true)]
+    #[arg(add = ArgValueCompleter::new(help::complete_scenario))]
     scenario: String,
     /// The release of TiKV and PD to simulate [default: the scenario's first release; for an
     /// incident, the one with the bug]
@@ -51,7 +52,7 @@ pub(crate) struct Options {
     /// of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     at: Option<Millis>,
-    /// The seed of the simulation [default: the seed of the scenario]
+    /// The random seed of the simulation [default: the seed of the scenario]
     #[arg(long)]
     seed: Option<u64>,
 }

@@ -57,12 +57,12 @@ pub(crate) struct Options {
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
-    /// Also print the values that do not differ, the first difference with its causes, and every
-    /// expectation
+    /// Also print the results that are equal, where and why the two simulations first differ, and
+    /// each result that the scenario predicts
     #[arg(long)]
     full: bool,
-    /// Run the scenario five times for each value of its dial (the one setting that it varies), and
-    /// print in which runs the failure happens
+    /// Some scenarios name one setting to vary. Simulate each value of that setting five times, and
+    /// print which simulations run into the problem
     #[arg(long, conflicts_with_all = ["until", "full"])]
     dial: bool,
     /// Print the result as JSON

@@ -36,15 +36,21 @@ pub(crate) struct Options {
     /// default, the report shows only the impact on users, the cause and the next command
     #[arg(long)]
     full: bool,
-    /// Report whether this command is safe to run now. The command is not run. It can be: tiup
-    /// cluster start, stop, restart, reload, upgrade, patch, scale-in or prune; pd-ctl store
-    /// delete, store remove-tombstone, member leader resign or unsafe remove-failed-stores; ALTER
-    /// TABLE … SET TIFLASH REPLICA; ssh HOST reboot; kubectl delete pod; or the console's stop,
-    /// start and restart
+    /// Report whether this command is safe to run now. The command is not run.
+    ///
+    /// Supported commands of `tiup cluster`: start, stop, restart, reload, upgrade, patch,
+    /// scale-in, prune
+    ///
+    /// Supported commands of `pd-ctl`: store delete, store remove-tombstone, member leader resign,
+    /// unsafe remove-failed-stores
+    ///
+    /// Supported commands of `regionscope console`: stop, start, restart
+    ///
+    /// Also supported: `ALTER TABLE … SET TIFLASH REPLICA`, `ssh HOST reboot`, `kubectl delete pod`
     #[arg(long, value_name = "COMMAND")]
     before: Option<String>,
-    /// With --before: accept that queries on TiFlash fail while an upgrade or a reload restarts a
-    /// table's only TiFlash replica
+    /// With --before: do not call an upgrade or a reload unsafe just because it interrupts TiFlash
+    /// queries on tables that have only one TiFlash replica
     #[arg(long, requires = "before")]
     accept_tiflash_pause: bool,
     /// Check the cluster as it was when the files were saved, for example in a review or a test.

@@ -44,12 +44,13 @@ pub(crate) struct Options {
     #[arg(long, value_name = "FOLDER")]
     out: Option<PathBuf>,
     /// The URL at which you will publish the folder or the single file. A talk's first and last
-    /// slides then show its address and its QR code [default: the folder's earlier address]
+    /// slides then show its address and its QR code [default: the URL that was last given for this
+    /// folder]
     #[arg(long, value_name = "URL", value_parser = parse_address)]
     address: Option<String>,
     #[command(flatten)]
     source: bundle::BundleSource,
-    /// Also write the story as a Markdown page, ID.md and zh/ID.md, for a documentation site
+    /// Also write the scenario as a Markdown page, ID.md and zh/ID.md, for a documentation site
     #[arg(long, conflicts_with = "single_file")]
     markdown: bool,
     /// Write one self-contained HTML file instead of a folder, for example for a talk

@@ -23,7 +23,7 @@ const MAX_TEXT_WIDTH: usize = 100;
 /// The flags of `regionscope list`.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// Say which incidents affect this release, and which of them an upgrade fixes
+    /// Show which built-in incidents can happen in this release, and which upgrades fix them
     #[arg(long, value_name = "RELEASE", value_parser = affected::parse_name)]
     tikv: Option<String>,
     /// Print the result as JSON

@@ -47,8 +47,8 @@ pub(crate) struct Options {
         value_parser = source::parse_release
     )]
     tikv: Vec<Release>,
-    /// Check a topology with a different value of PD's `max-replicas`, `location-labels` or
-    /// `isolation-level`. Can be repeated
+    /// Check a TiUP topology file with a different value of PD's `max-replicas`, `location-labels`
+    /// or `isolation-level`. Can be repeated
     #[arg(long, value_name = "NAME=VALUE", value_parser = parse_setting)]
     set: Vec<(String, String)>,
     /// The language of the output

@@ -34,7 +34,7 @@ const LONG_RUN_HOURS: u64 = 4;
 pub(crate) struct Options {
     #[command(flatten)]
     source: ScenarioSource,
-    /// The release that you run. The report says which upgrade from this release helps [default:
+    /// Your cluster's current release. The report says which upgrade avoids the problem [default:
     /// the scenario's first release]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_named_release)]
     tikv: Option<(ClusterConfig, String)>,

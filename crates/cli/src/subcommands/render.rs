@@ -62,8 +62,8 @@ pub(crate) struct Options {
     /// scenario shows in detail, with a `look` line]
     #[arg(long, value_name = "ID")]
     region: Option<u64>,
-    /// The release of TiKV and PD to show [default: the scenario's first release; the steps of a
-    /// story show both of its releases]
+    /// The release of TiKV and PD to show [default: the scenario's first release; the steps of an
+    /// incident show both releases that it compares]
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_typed_release)]
     tikv: Option<ClusterConfig>,
     /// The language of the output

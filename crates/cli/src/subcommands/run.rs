@@ -33,8 +33,9 @@ pub(crate) struct Options {
     /// Stop at this simulated time, such as 90s or 1h30m [default: the end of the scenario]
     #[arg(long, value_name = "TIME", value_parser = source::parse_time)]
     until: Option<Millis>,
-    /// Also exit with 1 on a warning. Warnings are: an unexpected refusal of a scenario's command,
-    /// a `wait until` that times out, a failed self-check of the simulator, an unknown release
+    /// Also exit with 1 on a warning. A warning is printed when the cluster unexpectedly rejects a
+    /// command, a `wait until` step times out, a self-check of the simulator fails, or the release
+    /// is unknown
     #[arg(long)]
     strict: bool,
     /// Also print the logs of TiKV, PD and TiDB

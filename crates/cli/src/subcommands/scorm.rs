@@ -20,8 +20,8 @@ pub(crate) struct Options {
     /// The zip file to write. It must not exist yet
     #[arg(long, value_name = "FILE")]
     out: PathBuf,
-    /// The share of the exercises that a student has to solve without seeing the solution. A
-    /// mastery score that is set on the platform overrides it
+    /// The pass mark. A student passes by solving this percentage of the exercises without viewing
+    /// the solutions. If the learning platform sets a mastery score, that score is used instead
     #[arg(long, value_name = "PERCENT", default_value_t = DEFAULT_PASS_MARK)]
     #[arg(value_parser = value_parser!(u8).range(1..=100))]
     pass: u8,

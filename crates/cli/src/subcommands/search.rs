@@ -29,16 +29,17 @@ const DEFAULT_TIME_MS: u64 = 30 * SECOND;
 /// The cluster, the releases and the limits.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The cluster to search. Give an incident, a scenario file or a link to use its cluster, or
-    /// give the files of a real cluster, as for `diagnose`
+    /// The cluster to simulate. It can come from an incident, a scenario file, a link, or a real
+    /// cluster's files (as for `diagnose`)
     #[arg(
         required = true,
         value_name = "SCENARIO",
         add = ArgValueCompleter::new(help::complete_scenario)
     )]
     cluster: Vec<String>,
-    /// The first release to compare. Without --b, search for the fewest failures that harm this
-    /// release [default: the releases of the scenario, or the release of the real cluster]
+    /// The release to test. With --b, the two releases are compared. Without --b, the search finds
+    /// the fewest failures that make a table unavailable or lose a write. If you give neither flag,
+    /// the releases come from the scenario or from the real cluster's files
     #[arg(long, value_name = "RELEASE", value_parser = source::parse_release)]
     a: Option<Release>,
     /// The second release to compare
@@ -50,7 +51,7 @@ pub(crate) struct Options {
     /// Stop after this number of tries. Each try plays one random sequence of failures
     #[arg(long, value_name = "N", value_parser = parse_tries)]
     tries: Option<u64>,
-    /// The seed of the search. The same seed and the same --tries give the same results
+    /// The random seed of the search. The same seed and the same --tries give the same results
     #[arg(long, default_value_t = 1)]
     seed: u64,
     /// Save each result as a scenario file in this folder [default: the current folder; with

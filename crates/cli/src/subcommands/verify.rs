@@ -27,31 +27,31 @@ const COLUMN_GAP: usize = 2;
 /// The runs to check.
 #[derive(Args)]
 pub(crate) struct Options {
-    /// The students' answers, as links or files. `-` reads standard input, which may be text with
-    /// links that was copied from a chat
+    /// The students' answers, as links or files. `-` reads standard input and finds the links in
+    /// it, so you can paste a chat log
     #[arg(required = true)]
     runs: Vec<String>,
     /// The lesson or course that you handed out, as a file, link or ID. Answers to other lessons
     /// are not checked. Can be repeated [default: any built-in lesson]
     #[arg(long, value_name = "FILE")]
     exercise: Vec<String>,
-    /// Replay each answer to its end, however long that takes
+    /// Turn off the limit on how long the replay of one answer may be
     #[arg(long)]
     no_budget: bool,
-    /// Print one row per student, with the score in the course, instead of one row per answer. For
-    /// drills on your own cluster, the row also shows the student's result for each cause of
-    /// failure
+    /// Print one row per student, with the score in the course, instead of one row per answer. If
+    /// the students practiced on a simulated copy of your cluster, the row also shows a result for
+    /// each type of fault
     #[arg(long)]
     by_student: bool,
-    /// With --by-student: the share of the exercises that a student has to solve without seeing the
-    /// solution
+    /// With --by-student: the pass mark. A student passes by solving this percentage of the
+    /// exercises without viewing the solutions
     #[arg(long, value_name = "PERCENT", default_value_t = DEFAULT_PASS_MARK)]
     #[arg(requires = "by_student", value_parser = value_parser!(u8).range(1..=100))]
     pass: u8,
     /// Print the table as CSV and add each answer's commands and a link to its replay
     #[arg(long)]
     csv: bool,
-    /// With --csv: the address of the lab that the replay links point to
+    /// With --csv: the URL of the RegionScope simulator page that the replay links open
     #[arg(long, value_name = "ADDRESS", requires = "csv")]
     #[arg(default_value = "http://127.0.0.1:8080/lab/")]
     page: String,
