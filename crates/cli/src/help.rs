@@ -116,7 +116,7 @@ pub(crate) const SERVE: Examples = &[
     ("regionscope serve --host 0.0.0.0", "Let other machines on the network connect"),
 ];
 pub(crate) const SITE: Examples =
-    &[("regionscope site --out public", "Write the site into the folder `public`")];
+    &[("regionscope site --out public", "Write the website into the folder `public`")];
 pub(crate) const FIGURE: Examples = &[
     ("regionscope figure 18440 --out docs/figure", "Write the pages into a folder for a web host"),
     ("regionscope figure 18440 --single-file", "Write one HTML file that works offline"),

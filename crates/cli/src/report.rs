@@ -71,7 +71,7 @@ pub(crate) fn facts(summary: &ClusterSummary) -> Vec<ReportFact> {
         summary.tables.iter().map(|table| (table.name.clone(), describe_tiflash_replicas(table))),
     );
     facts.push(fact("dead peers", describe_dead_peers(summary)));
-    facts.push(fact("failed resolves", summary.failed_resolves.to_string()));
+    facts.push(fact("failed address lookups", summary.failed_resolves.to_string()));
     if !summary.clients.is_empty() {
         facts.push(fact("clients", summary.clients.clone()));
     }
@@ -95,7 +95,7 @@ fn outage_facts(summary: &ClusterSummary) -> Vec<ReportFact> {
     }
 
     let leaderless: Vec<String> =
-        summary.leaderless.iter().map(|(table, regions)| format!("{table} ({regions})")).collect();
+        summary.leaderless.iter().map(|(table, regions)| format!("{regions} in {table}")).collect();
     if !leaderless.is_empty() {
         facts.push(fact("Regions without leader", leaderless.join(", ")));
     }
@@ -144,8 +144,8 @@ fn describe_dead_peers(summary: &ClusterSummary) -> String {
     let stores: Vec<String> = stores.iter().map(u64::to_string).collect();
     match stores.len() {
         0 => "none".to_owned(),
-        1 => format!("{}, on store {}", dead.len(), stores[0]),
-        _ => format!("{}, on stores {}", dead.len(), stores.join(", ")),
+        1 => format!("{} (on store {})", dead.len(), stores[0]),
+        _ => format!("{} (on stores {})", dead.len(), stores.join(", ")),
     }
 }
 
@@ -230,12 +230,14 @@ impl ExpectationResult {
         let unmet_count = checks.iter().filter(|check| !check.as_expected).count();
         Some(match (checks.len(), unmet_count) {
             (0, _) => return unchecked_note(run),
-            (1, 0) => "The expectation is met.".to_owned(),
-            (1, _) => "The expectation is not met.".to_owned(),
-            (2, 0) => "Both expectations are met.".to_owned(),
-            (count, 0) => format!("All {count} expectations are met."),
-            (count, 1) => format!("1 of {count} expectations is not met."),
-            (count, _) => format!("{unmet_count} of {count} expectations are not met."),
+            (1, 0) => "The result is as the scenario predicts.".to_owned(),
+            (1, _) => "The result is not as the scenario predicts.".to_owned(),
+            (2, 0) => "Both results are as the scenario predicts.".to_owned(),
+            (count, 0) => format!("All {count} results are as the scenario predicts."),
+            (count, 1) => format!("1 of {count} results is not as the scenario predicts."),
+            (count, _) => {
+                format!("{unmet_count} of {count} results are not as the scenario predicts.")
+            }
         })
     }
 

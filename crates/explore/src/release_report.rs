@@ -332,8 +332,8 @@ mod tests {
         assert_eq!(
             report.details(Lang::En),
             [
-                "The newest patch release, 7.5.8, fixes 1 of them.",
-                "The newest long-term support (LTS) release, 8.5.8, fixes 4 of them.",
+                "The newest patch release, 7.5.8, fixes 1 of the incidents that affect you.",
+                "The newest long-term support (LTS) release, 8.5.8, fixes 4 of the incidents that affect you.",
                 "Of the incidents that affect 7.5.6, 6 have no fix in any LTS release.",
             ]
         );

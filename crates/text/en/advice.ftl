@@ -152,16 +152,16 @@ wait-tiflash = Wait until the TiFlash replica is complete
 
 warn-still-up = These stores still send heartbeats, so PD refuses to remove them: { $stores }
 warn-offline-named = These stores are being taken offline and may be alive: { $stores }. PD would accept a recovery that names them and would mark them as Tombstone at once. Name only stores that are dead
-warn-stores-in-doubt = No recovery is advised: the files do not show which stores are alive, or which of them vote, so the losses may be greater. Use the whole output of `pd-ctl store` and `pd-ctl region` instead
-warn-unlisted-leaders = No recovery is advised: these stores lead Regions, but are not in the list of stores: { $stores }. The list may be filtered. Add the whole output of `pd-ctl store` and `pd-ctl store check Tombstone`
+warn-stores-in-doubt = Do not run an unsafe recovery based on these files. They do not show which stores are running or which replicas vote, so more Regions may be affected. Diagnose again with the whole output of `pd-ctl store` and `pd-ctl region`. If PD’s leader is new, wait two minutes first
+warn-unlisted-leaders = No unsafe recovery is advised: these stores lead Regions, but are not in the list of stores: { $stores }. The list may be filtered. Add the whole output of `pd-ctl store` and `pd-ctl store check Tombstone`
 warn-offline-in-doubt = Nothing shows that these Offline stores are alive: { $stores }. If they are dead, { $lost ->
     [0] no Region is
     [one] one Region is
    *[other] { $lost } Regions are
-} without a majority. No recovery is advised until you know whether these stores are alive. Add the whole output of `pd-ctl store`. If a store is dead, start it or count it as failed
+} without a majority. No unsafe recovery is advised until you know whether these stores are alive. Add the whole output of `pd-ctl store`. If a store is dead, start it or count it as failed
 warn-offline = These stores are being taken offline: { $stores }. After a recovery, PD may mark them as Tombstone although they have the last replicas of Regions
 warn-no-tikv-store = No TiKV store is alive. `unsafe remove-failed-stores` cannot finish without one, and it marks all stores as Tombstone at once. Start a TiKV store that was not removed by unsafe recovery or marked as destroyed, or restore a backup
-warn-already-recovered = No recovery is advised: the logs show that these Regions were recovered already. PD lists outdated records of them; see [region-refused]
+warn-already-recovered = No unsafe recovery is advised: the logs show that these Regions were recovered already. PD lists outdated records of them; see [region-refused]
 warn-no-recovery = Before TiKV 6.1 there is no `unsafe remove-failed-stores`, or only an experimental command of that name. The surviving stores have to be repaired offline with tikv-ctl (https://docs.pingcap.com/tidb/stable/tikv-control). The plan’s forecast of a recovery applies only to later releases
 warn-only-witnesses = Only witnesses of these Regions are alive, and a witness has no data: { $regions }. `unsafe remove-failed-stores` cannot finish. Bring back one of their failed stores that was not removed by unsafe recovery or marked as destroyed
 warn-metadata-lost = If the failed stores are gone for good, the whole database is lost: those stores hold TiDB’s definitions of all tables. Start those that were not removed by unsafe recovery or marked as destroyed, or restore a backup

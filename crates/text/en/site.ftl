@@ -24,12 +24,12 @@ affected-heading = Is my release affected?
 affected-count = { $release } is affected by { $count } of these { $total } incidents.
 affected-unknown-release = Not known: there are no simulated results for { $release }.
 affected-patch-fixes = { $count ->
-    [0] The newest patch release, { $release }, fixes none of them.
-   *[other] The newest patch release, { $release }, fixes { $count } of them.
+    [0] The newest patch release, { $release }, fixes none of the incidents that affect you.
+   *[other] The newest patch release, { $release }, fixes { $count } of the incidents that affect you.
 }
 affected-lts-fixes = { $count ->
-    [0] The newest long-term support (LTS) release, { $release }, fixes none of them.
-   *[other] The newest long-term support (LTS) release, { $release }, fixes { $count } of them.
+    [0] The newest long-term support (LTS) release, { $release }, fixes none of the incidents that affect you.
+   *[other] The newest long-term support (LTS) release, { $release }, fixes { $count } of the incidents that affect you.
 }
 affected-upgrade-brings = { $count ->
     [one] Upgrading to { $release } exposes you to another incident: { $titles }.
@@ -48,7 +48,7 @@ affected-other-bug = { $count ->
     [one] In your release, this failure also triggers another bug:
    *[other] In your release, this failure also triggers other bugs:
 }
-affected-other-bugs-short = In your release, the failure in this incident also triggers
+affected-other-bugs-short = In your release, the same scenario also runs into
 affected-caveat = These results are simulated and cover only these incidents, not all known bugs.
 figure-more = More
 figure-why = Why?

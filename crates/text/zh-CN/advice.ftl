@@ -146,7 +146,7 @@ wait-tiflash = 等待 TiFlash 副本同步完成
 
 warn-still-up = PD 仍能收到以下 store 的心跳，会拒绝移除它们：{ $stores }
 warn-offline-named = 以下 store 正在下线，但可能仍在运行：{ $stores }。PD 不会拒绝移除它们，而会立即将它们标记为 Tombstone。请只指定已经停止运行的 store
-warn-stores-in-doubt = 不提供恢复命令：无法从文件中确定哪些 store 存活、哪些参与投票，实际损失可能更大。请改用 `pd-ctl store` 和 `pd-ctl region` 的完整输出
+warn-stores-in-doubt = 请勿依据这些文件执行 unsafe recovery：无法从中确定哪些 store 存活、哪些副本参与投票，受影响的 Region 可能更多。请用 `pd-ctl store` 和 `pd-ctl region` 的完整输出再次诊断。如果 PD 刚切换 Leader，请先等两分钟
 warn-unlisted-leaders = 不提供恢复命令：以下 store 上有 Region 的 leader，却不在 store 列表中：{ $stores }。列表可能经过了筛选。请添加 `pd-ctl store` 和 `pd-ctl store check Tombstone` 的完整输出
 warn-offline-in-doubt = 无法确认以下 Offline store 是否存活：{ $stores }。如果它们已失效，则有 { $lost } 个 Region 没有多数派。确认之前不提供恢复命令：请添加 `pd-ctl store` 的完整输出，并启动已失效的 store，或将其指定为故障 store
 warn-offline = 以下 store 正在下线：{ $stores }。恢复之后，即使它们拥有某些 Region 的最后副本，PD 也可能将它们标记为 Tombstone

@@ -33,7 +33,7 @@ fn the_opening_says_where_pd_knows_no_leader() {
     {
         let report = short(&files(recording, 4));
         let mut opening = report.lines().take(3);
-        assert!(opening.any(|line| line.starts_with("PD knows no leader") && line.contains(words)));
+        assert!(opening.any(|line| line.starts_with("PD does not know the leader") && line.contains(words)));
     }
 }
 
@@ -96,7 +96,7 @@ mod slow {
         let is_outage = exam::report(snapshot).health == Health::Unavailable;
         let has_gaps = snapshot.regions.windows(2).any(|pair| pair[0].end != pair[1].start);
         if has_gaps || snapshot.leaders.len() < snapshot.regions.len() {
-            assert!(is_outage || opening.contains("PD knows no leader"), "{text}");
+            assert!(is_outage || opening.contains("PD does not know the leader"), "{text}");
         }
         if opening.contains("Keep the data") {
             let mut stores = snapshot.stores.values();

@@ -185,7 +185,8 @@ fn old_addresses_of_pd_that_survive_a_restart_are_corrected_first() {
 fn a_process_that_hangs_is_restarted() {
     let hung = Situation::after(FIVE, "pause store 4; wait 3m");
     assert!(
-        hung.short().contains("If it hangs, restart it with `tiup cluster restart NAME -N NODE`"),
+        hung.short()
+            .contains("If the process hangs, restart it with `tiup cluster restart NAME -N NODE`"),
         "{}",
         hung.short()
     );

@@ -174,7 +174,7 @@ fn the_report_folds_an_irreversible_cure_and_the_other_outputs_keep_it() {
         joined(lines::plan(&report)),
         json::diagnosis(&report).to_string(),
     ];
-    assert!(outputs[1].starts_with("Start store 1 or store 2, and no data is lost"));
+    assert!(outputs[1].starts_with("Start store 1 or store 2. One is enough, and no data is lost"));
     for command in ["remove-failed-stores 1,2", "cluster scale-in"] {
         assert!(!text.contains(command), "{text}");
         assert!(outputs.iter().all(|output| output.contains(command)), "{command}");

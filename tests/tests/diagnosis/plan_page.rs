@@ -207,7 +207,7 @@ fn the_verdict_is_followed_by_what_to_do_first() {
     let snapshot = cluster("01-8.5.7");
     let page = html(&snapshot, None);
     let heading = format!("<strong>{}</strong></h1>", report(&snapshot, None).headline());
-    let next_step = "Next step</b> Start store 1 or store 4, and no data is lost. Exception: \
+    let next_step = "Next step</b> Start store 1 or store 4. One is enough, and no data is lost. Exception: \
                      never start a store that was removed with \
                      <code>tikv-ctl unsafe-recover</code>";
     assert!(page.contains(&heading) && page.contains(next_step), "{page}");
@@ -294,6 +294,7 @@ fn running_recovery_is_shown_once_and_beside_it_what_comes_afterwards() {
     let (text, _) = text.split_once("<h2>Findings").expect("the recovery is a finding, too");
     assert_eq!(text.matches("PD is collecting a report").count(), 1, "{text}");
     assert!(text.contains("After a recovery") && !text.contains("Only if the data of"), "{text}");
+    assert!(!text.contains("Only if store"), "{text}");
     // PD has given up the stores: it is too late to start one.
     assert!(!text.contains("Start store") && !text.contains("try to start the stores"), "{text}");
 }

@@ -208,8 +208,9 @@ fn a_store_that_pd_has_drained_is_simply_started() {
 
     assert!(drained.causes(Code::StoreDown)[0].contains("no replicas left"));
     assert!(
-        next_line(&drained)
-            .ends_with("If it hangs, restart it with `tiup cluster restart NAME -N NODE`.")
+        next_line(&drained).ends_with(
+            "If the process hangs, restart it with `tiup cluster restart NAME -N NODE`."
+        )
     );
 }
 

@@ -133,7 +133,10 @@ fn a_lost_majority_is_one_paragraph_with_one_command() {
     let report = short(&Situation::after(FIVE, "stop store 1,2; wait 1m"));
     assert_eq!(report.lines().filter(|line| line.starts_with('[')).count(), 1, "{report}");
     assert_eq!(report.matches("tiup cluster").count(), 1, "{report}");
-    assert!(next(&report).starts_with("Next: Start store 1 or store 2, and no data is lost"));
+    assert!(
+        next(&report)
+            .starts_with("Next: Start store 1 or store 2. One is enough, and no data is lost")
+    );
     assert!(next(&report).contains("`--cure no-majority:2`. This cannot be undone"), "{report}");
     assert!(report.contains("merely lost their connection to PD"), "{report}");
 }
@@ -263,7 +266,7 @@ fn a_lost_disk_is_described_once() {
     let commands = "stop store 2; lose disk of 2; start store 2; wait 3m";
     let report = short(&Situation::after(THREE, commands));
     assert!(report.contains("[start-refused]") && !report.contains("[FATAL]"), "{report}");
-    for words in ["data disk is mounted", "no heartbeat", "Only if the data"] {
+    for words in ["data disk is mounted", "no heartbeat", "Only if store"] {
         assert_eq!(report.matches(words).count(), 1, "{words}:\n{report}");
     }
 }
@@ -415,7 +418,10 @@ fn a_next_step_in_sql_is_shown() {
 fn a_lost_majority_says_which_stores_suffice_and_prints_their_start_once() {
     let lost = Situation::after(FIVE, "stop store 1,2; wait 1m");
     let screen = first_screen(&lost);
-    assert!(screen.contains("Start store 1 or store 2, and no data is lost"), "{screen}");
+    assert!(
+        screen.contains("Start store 1 or store 2. One is enough, and no data is lost"),
+        "{screen}"
+    );
 
     let text = lost.printed();
     assert_eq!(text.matches("1. [shell] Start the stores").count(), 1, "{text}");

@@ -113,7 +113,7 @@ mod slow {
                     assert!(report.contains(source), "{id} does not name {source}:\n{report}");
                 }
             }
-            assert!(report.contains("first made this choice at"), "{id}:\n{report}");
+            assert!(report.contains("first behaved this way for"), "{id}:\n{report}");
         }
     }
 

@@ -39,7 +39,7 @@ fn the_summary_counts_the_same_dead_peers_as_the_condition() -> Result<()> {
             count + 1
         );
         let summary = summary_after(&format!("stop store {stores}\n{checks}"))?;
-        assert!(summary.contains(&format!(" {count}, on store")), "{summary}");
+        assert!(summary.contains(&format!(" {count} (on store")), "{summary}");
     }
     Ok(())
 }

@@ -85,6 +85,9 @@ impl Evidence {
             }
             Self::NoRegions => text!(lang, "evidence-no-regions"),
             Self::UnheardRegions(count) => text!(lang, "evidence-unheard-regions", count),
+            Self::UnheardStores(stores) if stores.len() == 1 => {
+                text!(lang, "evidence-unheard-store", store = short_list(lang, stores))
+            }
             Self::UnheardStores(stores) => {
                 text!(lang, "evidence-unheard-stores", stores = short_list(lang, stores))
             }

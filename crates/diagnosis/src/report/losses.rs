@@ -72,7 +72,11 @@ pub(super) fn describe_leaderless(context: ExplainContext<'_>) -> Vec<String> {
         facts.regions.iter().filter(|listed| unheard.contains(&listed.leader)).count()
     {
         let regions = text!(lang, "loss-share", count, total = snapshot.regions.len());
-        warnings.push(text!(lang, "leaderless-unheard", regions));
+        warnings.push(if count == 1 {
+            text!(lang, "leaderless-unheard-one", regions)
+        } else {
+            text!(lang, "leaderless-unheard", regions)
+        });
     }
 
     if facts.knows_regions

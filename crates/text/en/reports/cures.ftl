@@ -3,14 +3,14 @@
 cure-first = What to do
 cure-instead = Or instead
 cure-if-lost = { $count ->
-    [one] Only if the data of store { $stores } is lost for good
-   *[other] Only if the data of all these stores ({ $stores }) is lost for good
+    [one] Only if store { $stores } has lost its data for good
+   *[other] Only if stores { $stores } have all lost their data for good
 }
 cure-if-machines-lost = Only if these stores ({ $stores }) and the members of PD on their machines are lost for good
 cure-else-start = If one of these stores still has its data, start it and diagnose again. Never start a store that was removed by unsafe recovery or that `pd-ctl store` shows as `physically_destroyed`
 cure-then-follow = { $condition }, follow these steps
 cure-if-pd-empty = Only if PD’s old data is lost for good
-cure-if-pd-lost = Only if each failed member of PD has lost its data for good
+cure-if-pd-lost = Only if every PD member that is down has lost its data for good
 cure-if-pd-removed = Only if you want to remove these PD nodes for good
 cure-again = Only if you no longer need the data of these stores ({ $stores })
 cure-continues = Their permanent removal has already begun, and this repair finishes it
@@ -27,7 +27,7 @@ loses-tables = These tables lose all their data: { $tables }
 loses-part-of-tables = These tables lose a part of their data: { $tables }
 loses-tiflash = A later step removes the TiFlash replicas of { $tables }, even if they work
 loses-stores = This cannot be undone: the lost stores are permanently removed, with all data that is left on them
-loses-node-data = This cannot be undone: the nodes are removed, and their data is deleted
+loses-node-data = This cannot be undone: the affected nodes are removed, and their data is deleted
 loses-pd-data = This cannot be undone: PD is rebuilt and forgets all stores, including Tombstones. So keep removed stores stopped. PD keeps its settings and placement rules only if it is rebuilt from a surviving member
 loses-tombstones = This cannot be undone: PD erases its Tombstone records, so it no longer keeps permanently removed stores from starting
 loses-other-nodes = At the end, the nodes of these stores are removed and their data is deleted
@@ -105,8 +105,8 @@ late-repair = a surviving replica has probably missed a membership change, so PD
 late-pods = look at the events of the Pods that are not ready and at TiDB Operator’s log
 late-drain = or if `pd-ctl region` shows no replica leaving for ten minutes, collect new files from the cluster and diagnose again
 late-tiflash = or if `PROGRESS` stalls for ten minutes, collect new files from the cluster. Add them on the web page, which compares them with the old files. If you use the command-line program `regionscope diagnose` instead, pass the old files with `--earlier`
-step-start-stores = Start the stores. If one does not start, check that its data disk is mounted. If a store is already running, starting it has no effect, so check its network and log. If it hangs, restart it with `tiup cluster restart NAME -N NODE`
-step-start-store = Start the store. If it does not start, check that its data disk is mounted. If it is already running, starting it has no effect, so check its network and log. If it hangs, restart it with `tiup cluster restart NAME -N NODE`
+step-start-stores = Start the stores. If one does not start, check that its data disk is mounted. If a store is already running, check its network and log. If the process hangs, restart it with `tiup cluster restart NAME -N NODE`
+step-start-store = Start the store. If it does not start, check that its data disk is mounted. If it is already running, check its network and log. If the process hangs, restart it with `tiup cluster restart NAME -N NODE`
 step-cancel-delete = Cancel the scale-in to keep the store. You can scale it in again later
 step-show-operators = See which scheduling tasks (operators) are running, because they continue during the recovery. To cancel one, run `pd-ctl operator remove REGION_ID`
 step-remove-failed-stores = Remove all failed stores in one unsafe recovery. Writes that exist only on those stores are lost. Never start those stores again with their old data
@@ -176,8 +176,8 @@ step-enlarge-disk = Enlarge the disks of the affected stores (IDs: { $stores }),
 step-pause-writes = Move each Region’s leader to another healthy replica with `operator add transfer-leader`, or pause the writes to these tables for a minute
 step-display = See which nodes are up
 
-step-start-pd = Start the members of PD. If a member is already running, starting it has no effect, so check its network and log. If it hangs, restart it with `tiup cluster restart NAME -N NODE`
-step-start-pd-member = Start the member of PD. If it is already running, starting it has no effect, so check its network and log. If it hangs, restart it with `tiup cluster restart NAME -N NODE`
+step-start-pd = Start the PD members that are down. If a member is already running, check its network and log. If the process hangs, restart it with `tiup cluster restart NAME -N NODE`
+step-start-pd-member = Start the PD member that is down. If it is already running, check its network and log. If the process hangs, restart it with `tiup cluster restart NAME -N NODE`
 step-pd-topology = Describe a new member of PD in a topology file. Fill in its host, and the directories that your cluster uses
 step-scale-out-pd = Add the new member to PD. Members have to join one at a time. If this fails because another member is down, TiUP keeps the new node, which joins once that member is back
 step-check-pd-data = Check that PD’s data disks are mounted, that its `data_dir` is the old one, and that the stores use this cluster’s PD. If the old data is there, start PD with that data, and nothing is lost

@@ -24,7 +24,7 @@ diagnosis-course = Outlook
 diagnosis-rebuild = Replicas
 diagnosis-release = Related bug
 diagnosis-incident = Related incident
-diagnosis-new-leader = Unknown health. PD seems to have a new leader: diagnose again in two minutes
+diagnosis-new-leader = Unknown health, because PD seems to have a new leader. Try again in two minutes
 diagnosis-as-of = As of { $time }
 diagnosis-as-of-old = As of { $time }, over an hour ago
 diagnosis-as-of-minutes-ago = As of { $time }, over ten minutes ago
@@ -93,8 +93,12 @@ evidence-errors-in = { $count ->
 }
 evidence-member-down = The PD member { $member } is down
 evidence-no-member-up = No member of PD is shown as Up: { $members }. Some may be running, because TiUP shows every member as Down while PD has no leader
-evidence-unheard-stores = The stores with these IDs have not reported to the current PD leader, so it is unknown whether they are running: { $stores }
-evidence-unheard-regions = Number of Regions that have not reported, although most of their voters are on Up stores: { $count }
+evidence-unheard-stores = Stores { $stores } have not reported to the current PD leader, so it is unknown whether they are running
+evidence-unheard-store = Store { $store } has not reported to the current PD leader, so it is unknown whether it is running
+evidence-unheard-regions = { $count ->
+    [one] One Region has not reported to PD, although most of its voters are on stores that are Up
+   *[other] { $count } Regions have not reported to PD, although most of their voters are on stores that are Up
+}
 evidence-started = { $store } started { $time } ago
 evidence-replicas = { $store } has { $count } replicas
 evidence-node = `tiup cluster display` shows { $node } as { $state }

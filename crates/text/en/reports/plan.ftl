@@ -129,7 +129,7 @@ report-not-simulated = Not simulated on TiKV { $release }: { $count ->
 report-down-voters = These Regions have a voter that is down although its store is running: { $regions }. The table counts that voter as dead
 report-pending-voters = These Regions have a pending voter: { $regions }. The table counts that voter as alive. But if another voter fails, writes may have to wait until the pending voter has caught up
 report-one-store = store
-report-any-one = Every Region keeps its majority if any one { $label } fails (there are { $count })
+report-any-one = If any one { $label } out of { $count } fails, every Region keeps its majority
 report-would-lose = If { $label } { $groups } failed, { $regions ->
     [one] one Region would lose its majority
    *[other] { $regions } Regions would lose their majority
@@ -308,6 +308,7 @@ plan-page-stores = { $count ->
    *[other] stores { $ids }
 }
 plan-page-start = Start { $stores }, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`
+plan-page-start-either = Start { $stores }. One is enough, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`
 plan-page-start-all = Start stores { $stores }, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`
 plan-page-start-any-first = Start any { $count } of stores { $stores }, beginning with store { $first }, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`
 plan-page-start-any = Start any { $count } of stores { $stores }, and no data is lost. Exception: never start a store that was removed with `tikv-ctl unsafe-recover`

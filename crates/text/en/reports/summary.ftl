@@ -26,11 +26,12 @@ loss-at-least = { $count ->
     [one] at least one Region
    *[other] at least { $count } Regions
 }
-leaderless-regions = PD knows no leader for { $regions }, which may be unavailable
+leaderless-regions = PD does not know the leader of { $regions }, which may be unavailable
 leaderless-unheard = PD has not heard from the stores that lead { $regions }. Those Regions may be unavailable
+leaderless-unheard-one = PD has not heard from the store that leads { $regions }. That Region may be unavailable
 leaderless-ranges = { $count ->
-    [one] PD knows no leader for one range of keys, which may be unavailable
-   *[other] PD knows no leader for { $count } ranges of keys, which may be unavailable
+    [one] PD does not know the leader of one range of keys, which may be unavailable
+   *[other] PD does not know the leaders of { $count } ranges of keys, which may be unavailable
 }
 leaderless-everywhere = PD knows no Region and no leader, so all keys may be unavailable
 summary-any-store = If any one store fails, every Region keeps its majority
@@ -60,7 +61,7 @@ summary-also-down = { $count ->
    *[other] { $stores } do not report to PD either
 }
 summary-may-serve = The stores without heartbeats may still be serving requests if they have merely lost their connection to PD
-summary-unnamed-tables = Before an unsafe recovery, give RegionScope the names of your tables too. `--full` prints the SQL queries that list them
+summary-unnamed-tables = To see table names instead of IDs, add the results of the SQL queries that `--full` prints. Do this before any unsafe recovery
 summary-cure = { $purpose } (`{ $flag }`)
 summary-cure-if = { $condition }, follow the steps printed by `{ $flag }`
 summary-cure-for = For [{ $code }]: { $purpose } (`{ $flag }`)

@@ -79,6 +79,7 @@ evidence-errors-in = { $file } 中有 { $count } 条错误
 evidence-member-down = 成员 { $member } 已宕机
 evidence-no-member-up = 没有任何成员显示为 Up：{ $members }。其中一些可能仍在运行，因为 PD 没有 Leader 时，TiUP 会把所有成员都显示为 Down
 evidence-unheard-stores = 这些 store 尚未向当前 Leader 上报，可能存活，也可能已宕机：{ $stores }
+evidence-unheard-store = store { $store } 尚未向当前 Leader 上报，可能存活，也可能已宕机
 evidence-unheard-regions = 多数派位于 Up 状态的 store 上但尚未上报的 Region：{ $count } 个
 evidence-started = { $store } 于 { $time } 前启动
 evidence-replicas = { $store } 有 { $count } 个副本

@@ -226,6 +226,7 @@ plan-page-stores = { $count ->
    *[other] store { $ids }
 }
 plan-page-start = 启动 { $stores }，就不会丢失任何数据。例外：切勿启动已被 `tikv-ctl unsafe-recover` 移除的 store
+plan-page-start-either = 启动 { $stores }，就不会丢失任何数据。例外：切勿启动已被 `tikv-ctl unsafe-recover` 移除的 store
 plan-page-start-all = 启动 store { $stores }，就不会丢失任何数据。例外：切勿启动已被 `tikv-ctl unsafe-recover` 移除的 store
 plan-page-start-any-first = 启动 store { $stores } 中的任意 { $count } 个，先启动 store { $first }，就不会丢失任何数据。例外：切勿启动已被 `tikv-ctl unsafe-recover` 移除的 store
 plan-page-start-any = 启动 store { $stores } 中的任意 { $count } 个，就不会丢失任何数据。例外：切勿启动已被 `tikv-ctl unsafe-recover` 移除的 store

@@ -19,6 +19,7 @@ loss-share = { $count }/{ $total } 个 Region
 loss-at-least = 至少 { $count } 个 Region
 leaderless-regions = PD 不知道其 leader，因此可能不可用：{ $regions }
 leaderless-unheard = leader 所在的 store 尚未向 PD 上报，因此可能不可用：{ $regions }
+leaderless-unheard-one = leader 所在的 store 尚未向 PD 上报，因此可能不可用：{ $regions }
 leaderless-ranges = PD 不知道 { $count } 段 key 范围的 leader，它们可能不可用
 leaderless-everywhere = PD 不知道任何 Region 及其 leader，所有 key 都可能不可用
 summary-any-store = 任意一个 store 发生故障，所有 Region 仍拥有多数派

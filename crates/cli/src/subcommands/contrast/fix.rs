@@ -103,7 +103,7 @@ fn describe_decision(decision: &Decision, cluster: &ClusterName) -> String {
     };
     let place = with_first_letter(&cluster.place, char::to_ascii_uppercase);
     let at = format_minutes(decision.at.0);
-    format!("{place}, {actor} first made this choice at {at}, for {subject}.")
+    format!("{place}, {actor} first behaved this way for {subject}, {at} into the simulation.")
 }
 
 fn with_first_letter(text: &str, change_case: fn(&char) -> char) -> String {

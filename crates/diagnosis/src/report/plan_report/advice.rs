@@ -217,7 +217,12 @@ fn bring_back_sentence(bring_back: &BringBack, lang: Lang) -> Option<String> {
     // "Start store 1 or store 2."
     if count == 1 {
         let stores = sets.iter().map(|set| text!(lang, "plan-page-store", id = set[0]));
-        return Some(text!(lang, "plan-page-start", stores = stores.reduce(or)?));
+        let stores = stores.reduce(or)?;
+        return Some(if sets.len() == 1 {
+            text!(lang, "plan-page-start", stores)
+        } else {
+            text!(lang, "plan-page-start-either", stores)
+        });
     }
 
     let Some((stores, first)) = interchangeable_stores(bring_back, count) else {
