@@ -24,7 +24,12 @@ fn node_names(nodes: &[Node], names: StoreNames<'_>, lang: Lang) -> String {
     if stores.is_empty() {
         "PD".to_owned()
     } else if nodes.contains(&Node::Pd) {
-        text!(lang, "guide-pair", first = names(&stores), second = "PD")
+        // Two stores are named one by one, because "TiKV 2 and 5 and PD" is hard to read.
+        let first = match stores[..] {
+            [one, other] => lang.list(&[names(&[one]), names(&[other])]),
+            _ => names(&stores),
+        };
+        text!(lang, "guide-pair", first, second = "PD")
     } else {
         names(&stores)
     }

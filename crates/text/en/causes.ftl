@@ -47,7 +47,10 @@ cause-report-overdue = { $count ->
     [one] { $stores } has not reported to PD
    *[other] { $stores } have not reported to PD
 }
-cause-unheard = PD has not heard from { $stores } lately
+cause-unheard = { $count ->
+    [one] { $stores } is running, but PD has no recent report from it
+   *[other] { $stores } are running, but PD has no recent report from them
+}
 cause-cut = { $from } cannot reach { $to }
 cause-cut-off = { $count ->
     [one] { $from } is cut off from { $to }

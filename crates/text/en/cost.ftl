@@ -1,7 +1,7 @@
 # What an outage of writes has cost: on the timeline, in the narrator's words, and in lists.
 
 cost-one-region = Region { $region }
-cost-regions = { $count } of the { $total } Regions in use
+cost-regions = { $count } of the { $total } active Regions
 cost-up-to = up to { $length }
 cost-ended = { $effect ->
     [impossible] Writes to { $regions } were impossible for { $length }

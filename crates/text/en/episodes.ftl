@@ -347,7 +347,7 @@ episode-leader-lost = { $count ->
 episode-writes-wait = Only a leader accepts writes. Writes to a Region fail until its other voters elect a new leader.
 episode-election = { $count ->
     [one] { $done }, and Region { $region } is waiting for a new leader
-   *[other] { $done }, and Regions are waiting for new leaders
+   *[other] { $done }, and some Regions wait for new leaders
 }
 episode-election-goes-on = { $count ->
     [one] { $done }. Region { $region } is still waiting for a new leader
@@ -377,7 +377,7 @@ episode-was-empty = { $done }, but no Region has a replica there
 episode-others-unaffected = A store's failure affects only the Regions that have a replica on it.
 episode-still-has = { $done }: Region { $region } still has { $working } of { $total } voters
 episode-writes-go-on = { $done }: writes go on, with { $working } of { $total } voters
-episode-majority-left = That is a majority, so writes go on. PD replaces a store's replicas only after a long time without heartbeats.
+episode-majority-left = That is a majority, so writes go on. By default, PD waits 30 minutes before it replaces the missing replicas.
 episode-majority-left-noticed = That is a majority, so writes go on. PD lists { $stores } as Disconnected, but waits much longer before it replaces any replica.
 episode-machines-gone = That is a majority, so writes go on. But the lost replicas never return, and PD has to build new ones on other stores.
 episode-data-gone = That is a majority, so writes go on. But the data on that disk is gone, so the old store cannot return.
@@ -399,7 +399,7 @@ episode-analytics-fail = { $done }: analytics on { $tables } fail
 episode-analytics-still-fail = { $done }. Analytics still fail
 episode-rebuilding = { $store } is Down, and PD is rebuilding its replicas
 episode-not-rebuilt-yet = { $store } is Down, and its replicas are not rebuilt yet
-episode-hibernated-leaders = { $sentence } Idle Regions hibernate (send no heartbeats), so their old leaders still think they lead.
+episode-hibernated-leaders = { $sentence } Idle Regions send no heartbeats, so their leaders have not noticed the failure.
 episode-skipping = Fast-forwarding until PD stops waiting for { $store } and marks it Down…
 episode-rebuild-steps = A new replica starts empty. The Region's leader sends it a snapshot of the data and then the newer writes.
 episode-replica-replaced = PD replaced { $absent }'s replica with one on { $store }
@@ -712,7 +712,7 @@ service-queries = queries on TiFlash
 ## The two sentences that begin the answer to Why?
 
 mechanism-majority = A Region is a slice of a table and has several replicas. The replicas that confirm writes are its voters. A write succeeds only once more than half of the voters have it, so the Region stops working without that majority.
-mechanism-election = In each Region, one replica is the leader. It takes every write and confirms every read, including analytics. If a follower stops hearing from the leader, it asks for votes and becomes the new leader if a majority agrees.
+mechanism-election = In each Region, one replica is the leader. Every write goes to the leader, and every read (analytics too) relies on the leader for current data. A follower that stops hearing from the leader starts an election, and needs a majority to win.
 mechanism-spread = A table is cut into Regions, and each Region has replicas on only a few stores. If any other store fails, that Region is not affected.
 mechanism-catch-up = The leader keeps recent writes in a log and knows how much of it each replica has. A returning replica gets the entries that it missed, or a full snapshot if it missed too many.
 mechanism-replacement = Copying a store's data is expensive, so PD first waits for a silent store to return, by default for 30 minutes. Then it marks the store as Down and rebuilds each replica on a store of the same kind that does not have that Region yet.
@@ -722,7 +722,7 @@ mechanism-member-change = PD only requests a membership change: the Region's lea
 mechanism-rules = PD's placement rules say how many replicas each range of rows has and on which stores. PD follows only these rules, so in a healthy Region it removes any replica that no rule asks for.
 mechanism-balance = A store gets data only when PD moves replicas to it. PD does that to replace missing replicas, to empty a leaving store, and to balance stores of clearly different size. With location-labels, it also spreads each Region over the zones.
 mechanism-scale-in = A scale-in must not leave a Region with fewer replicas, so PD first copies each replica to a store that does not have that Region yet. If there is no such store, the scale-in waits forever.
-mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own replicas of a table. A query is spread over the running replicas and skips stopped ones. It fails if a running replica lags, or if all are stopped. TiFlash replicas are learners: they have no vote, so writes never wait for them.
+mechanism-tiflash-learners = Analytics read from TiFlash, which keeps its own replicas of a table. A query uses the running replicas and skips stopped ones. It needs current data, so it fails if a running replica cannot catch up, or if all replicas are stopped. TiFlash replicas are learners: they have no vote, so writes never wait for them.
 mechanism-tiflash-replica = A table's TiFlash replica count becomes a placement rule in PD. PD adds or removes learners until each Region of the table has that number of learners, each on a different TiFlash store.
 mechanism-dead-learner = PD uses a Region's member list to decide whether a replica is missing. A destroyed learner that is still on that list counts as present, so PD does not replace it.
 mechanism-unsafe-recovery = A Region without a majority can do nothing, not even change its members. Unsafe recovery makes a surviving replica the leader and drops the failed voters. Any write that this replica lacks is lost.

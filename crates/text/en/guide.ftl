@@ -126,8 +126,8 @@ state-no-leader = { $count ->
    *[other] { $count } Regions need a new leader
 }
 state-first-write = { $count ->
-    [one] writes to Region { $region } can resume, but none has succeeded yet
-   *[other] writes to { $count } Regions can resume, but none has succeeded yet
+    [one] writes to Region { $region } can resume at your app's next retry
+   *[other] writes to { $count } Regions can resume at your app's next retry
 }
 state-recovery-failed = unsafe recovery has failed, and writes are still blocked
 state-pd-silent = without PD, your app can neither read nor write
@@ -188,7 +188,7 @@ now-committed = { $learners ->
 }
 now-election = Writes need a leader. A follower starts an election after 10 to 20 seconds without hearing from a leader.
 now-first-write = Your app keeps retrying. Its outage ends when the first write succeeds.
-now-pd-silent = Writes and most reads need a timestamp from PD's leader. PD has a leader only while most of its members run.
+now-pd-silent = Writes and most reads need a timestamp from PD. PD works only while more than half of its nodes are running.
 now-collect = PD marks the failed stores as Tombstone (this does not stop their processes). It asks the other stores which replicas they have.
 now-collect-detected = PD asks every store that it knows to list its replicas. Unknown and removed stores count as failed.
 now-destroy = Some TiFlash learners have newer writes than any surviving voter. A learner cannot lead, so recovery destroys them.
@@ -315,13 +315,13 @@ guide-cached = Store { $from } caches the address of store { $to } for 60 second
 
 ## Time
 
-awaited-pd = { $time } until PD has a leader
+awaited-pd = { $time } left until PD has a leader
 awaited-recovery = Recovery is running
 awaited-election = Waiting for leader elections
-awaited-disconnected = { $time } until PD marks store { $store } Disconnected
+awaited-disconnected = { $time } left until PD marks store { $store } Disconnected
 awaited-replicas = Waiting for PD to adjust replicas
 awaited-reports = Waiting for Regions to report to PD
-awaited-down = { $time } until PD marks store { $store } Down
+awaited-down = PD waits { $time } more for store { $store }, then marks it Down
 pace-skip = Skip
 pace-skip-minute = Skip 1 min
 pace-wait-length = { $minutes } min

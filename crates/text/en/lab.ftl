@@ -41,7 +41,7 @@ cluster-with-proposal = with only our proposal
 release = Release
 release-pickers = { $count ->
     [one] Release:
-   *[other] Releases:
+   *[other] Comparing:
 }
 release-custom = Custom
 release-patched = { $release } + patch
@@ -393,7 +393,7 @@ inspect-not-now = not yet
 inspect-as-of = State as of
 inspect-members = Members
 inspect-pd-thinks = PD thinks
-inspect-up-to-date = up to date
+inspect-up-to-date = has all writes
 inspect-same = This is the same in { $clusters }
 inspect-both = { $first } and { $second }
 inspect-differs = The clusters differ
@@ -404,7 +404,7 @@ inspect-differs-in-folds = The clusters differ only in the collapsed details
 inspect-not-listed = not listed
 inspect-on-disk = on disk, not running
 inspect-cache-empty = The cache is empty.
-inspect-fold-sources = Members according to the leader, PD and each disk
+inspect-fold-sources = Compare the member lists in PD, on the leader and on each store's disk
 inspect-fold-raft = Raft details: election terms, votes and log indexes
 inspect-fold-keys = Key range and size
 inspect-fold-regions = Its Regions
@@ -427,7 +427,7 @@ summary-voters = { $total ->
 summary-leads = { $leader } is the leader, with { $voters } working.
 summary-leads-alone = Writes fail: with { $voters } working, there is no majority. { $leader } still thinks it leads.
 summary-leads-cut-off = Writes fail. { $leader } still thinks it leads, but cannot reach a majority. The other voters can elect a new leader.
-summary-leads-writes-fail = Writes fail. { $leader } is the leader, with { $voters } working.
+summary-leads-writes-fail = Writes fail, although the Region has a leader ({ $leader }) and { $voters } working.
 summary-no-leader-yet = No leader is elected yet, with { $voters } working.
 summary-no-majority = The Region has no leader. With { $voters } working, there is no majority to elect one.
 summary-store = { $count ->

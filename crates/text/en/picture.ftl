@@ -186,10 +186,10 @@ picture-pd-awaits-report = Recovery waits for a report from store { $store }
 picture-pd-awaits-report-short = Recovery waits for store { $store }
 picture-pd-found-nothing = “Recovery finished: I found nothing to repair”
 picture-pd-found-nothing-short = “Recovery found nothing to repair”
-picture-pd-listed = “Dead replica still listed: I add no new one”
-picture-pd-listed-short = “Still listed”
-picture-pd-added = “Dead replica removed: I added a new one”
-picture-pd-added-short = “I added a new one”
+picture-pd-listed = PD still lists the dead replica and adds none
+picture-pd-listed-short = Still listed
+picture-pd-added = Dead replica removed, so PD added a new one
+picture-pd-added-short = PD added a new one
 picture-pd-gap = Health check: no record of store { $store }. Repair first
 picture-pd-gap-short = Check: no record of { $store }
 picture-pd-gap-and-dead = Health check: no record of store { $store }, and store { $dead } is dead
@@ -223,8 +223,8 @@ decided-omitted-orphan = My recovery plan *did not remove* the dead learner.
 decided-omitted-orphan-short = I *left* the dead learner *listed*.
 decided-named-orphan = My recovery plan *said to remove* the dead learner.
 decided-named-orphan-short = I *said to drop* the dead learner.
-decided-no-learner = Dead learner *still listed*, so I *did not replace it*.
-decided-no-learner-short = *Still listed*, so *not replaced*.
+decided-no-learner = I *still listed* the dead learner, so I *added no new one*.
+decided-no-learner-short = *Still listed*, so I *added none*.
 decided-new-learner = The dead learner was *off my list*, so I *replaced it*.
 decided-new-learner-short = *Off my list*, so I *replaced it*.
 decided-retried = PD did not know store { $store }, so I *kept asking*.
@@ -313,9 +313,18 @@ picture-stores-unit = stores
 picture-all-up = All stores are Up
 picture-still-thinks = PD still thinks: { $belief }
 picture-still-thinks-short = PD thinks: { $belief }
-picture-no-heartbeat-yet = { $belief }: no report yet
+picture-thinks-status = PD thinks it is { $status }
+picture-still-thinks-of = { $count ->
+    [one] PD still thinks { $stores } is { $status }
+   *[other] PD still thinks { $stores } are { $status }
+}
+picture-no-heartbeat-yet = No report to PD yet
+picture-no-heartbeat-yet-of = { $count ->
+    [one] { $stores } is running, but has sent no report to PD yet
+   *[other] { $stores } are running, but have sent no report to PD yet
+}
 picture-down-peer = replica down
-picture-pending-peer = replica pending
+picture-pending-peer = replica lags
 picture-owes-report = PD waits for its report
 picture-owes-report-short = No report
 
@@ -385,12 +394,12 @@ picture-tables = { $count } tables
 picture-no-table = other data
 picture-table-and-other = { $table } + other
 picture-writes = Writes
-picture-writes-to = Writes to { $table }
+picture-writes-to = Writes to table “{ $table }”
 picture-writes-to-region = Writes to Region { $region }
 picture-writes-fail = Writes fail
 picture-some-fail = Some writes fail
 picture-some-fail-short = Some fail
-picture-tiflash-share = { $percent }% on TiFlash
+picture-tiflash-share = { $percent }% copied to TiFlash
 picture-tiflash-copies = { $count } of { $wanted } TiFlash replicas
 picture-tiflash-copies-short = TiFlash: { $count } of { $wanted }
 picture-tiflash-leaving = A TiFlash replica is leaving
@@ -398,7 +407,7 @@ picture-tiflash-leaving-short = Replica leaving
 picture-tiflash-copied = TiFlash copied, not ready
 picture-tiflash-copied-short = TiFlash not ready
 picture-tiflash-fails = TiFlash fails
-picture-index-not-copied = index data: TiKV only
+picture-index-not-copied = TiFlash skips indexes
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost
@@ -407,7 +416,7 @@ picture-lost-short = { $count } lost
 picture-regions = { $count } Regions
 picture-regions-number = { $count }
 picture-regions-unit = Regions
-picture-of-table = of table { $table }
+picture-of-table = of table “{ $table }”
 picture-of-table-short = of { $table }
 picture-verdict-cluster = Cluster
 picture-verdict-cluster-note = Cluster, { $note }

@@ -4,8 +4,8 @@ stages-title = TiFlash replicas of { $tables }
 stage-request = TiDB accepts the replica count
 stage-rule = TiDB tells PD to place replicas
 stage-learners = PD adds learners
-stage-data = All learners copy the data
-stage-available = TiDB marks the replica available
+stage-data = All learners are caught up
+stage-available = TiDB lets queries use TiFlash
 
 stage-state-done = done
 stage-state-under-way = under way

@@ -37,7 +37,9 @@ cause-no-successor = 没有其他 store 能接收 { $stores } 的副本
 cause-report-overdue = { $count ->
    *[other] { $stores } 还没有上报
 }
-cause-unheard = PD 最近没有收到 { $stores } 的心跳
+cause-unheard = { $count ->
+   *[other] { $stores } 正在运行，但 PD 最近没有收到其心跳
+}
 cause-cut = { $from } 无法连接 { $to }
 cause-cut-off = { $count ->
    *[other] { $from } 与 { $to } 之间的网络已断开

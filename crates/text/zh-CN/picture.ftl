@@ -291,7 +291,14 @@ picture-stores-unit = store
 picture-all-up = 所有 store 均为 Up
 picture-still-thinks = PD 仍认为：{ $belief }
 picture-still-thinks-short = PD 认为：{ $belief }
-picture-no-heartbeat-yet = { $belief }：尚未上报
+picture-thinks-status = PD 仍认为它 { $status }
+picture-still-thinks-of = { $count ->
+   *[other] PD 仍认为 { $stores } 是 { $status }
+}
+picture-no-heartbeat-yet = 尚未向 PD 上报
+picture-no-heartbeat-yet-of = { $count ->
+   *[other] { $stores } 正在运行，但尚未向 PD 上报
+}
 picture-down-peer = 副本无响应
 picture-pending-peer = 副本落后
 picture-owes-report = 等待它的报告

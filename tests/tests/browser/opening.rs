@@ -75,7 +75,7 @@ fn the_tour_is_answered_with_stills_and_the_app_takes_no_result_back() -> Result
     visit_poster(&browser, "../")?;
     browser.without_waiting(|| {
         browser.focus("#suggestion")?;
-        for headline in ["writes stop", "leaves it listed", "never comes back"] {
+        for headline in ["writes stop", "PD still lists it", "never comes back"] {
             browser.press(tests::keys::ENTER)?;
             wait_for_text(&browser, ".poster h1", headline)?;
         }

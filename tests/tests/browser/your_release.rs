@@ -23,7 +23,11 @@ fn the_typed_release_marks_the_list_and_is_remembered_on_an_incidents_page() -> 
     wait_for_text(&browser, ANSWER, "7.5.6 is affected")?;
 
     browser.visit("../incidents/tikv-18440.html")?;
-    wait_for_text(&browser, ANSWER, "Affected: in 7.5.6, a TiFlash replica is missing")?;
+    wait_for_text(
+        &browser,
+        ANSWER,
+        "7.5.6 is affected: in the simulation, a TiFlash replica is missing",
+    )?;
     browser.find("#releases [role=status] a[href$='tikv-18197.html']")?;
     let modules = "return performance.getEntriesByType('resource')
         .filter(entry => entry.name.endsWith('.wasm')).length";

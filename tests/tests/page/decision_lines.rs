@@ -37,7 +37,7 @@ fn lines_of(drawing: &Drawing, side: usize) -> Vec<String> {
             words.insert(range.end, '*');
             words.insert(range.start, '*');
         }
-        lines.push(format!("{}: {words}", speaker.content));
+        lines.push(format!("{} {words}", speaker.content));
     }
     lines
 }

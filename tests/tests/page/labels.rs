@@ -252,7 +252,8 @@ fn the_bar_of_pd_says_what_it_still_thinks_after_a_failure_and_after_a_repair() 
         for zoom in BOTH_DISTANCES {
             let texts = play.texts(zoom);
             let label = match belief {
-                "Disconnected" => "Disconnected: no report yet".to_owned(),
+                "Disconnected" => "report to PD yet".to_owned(),
+                "Up" | "Down" => format!(" is {belief}"),
                 _ => format!("PD still thinks: {belief}"),
             };
             assert!(texts.contains(&label), "{lines}: {texts}");
@@ -278,10 +279,10 @@ fn a_table_with_one_of_two_tiflash_copies_counts_them() {
 #[test]
 fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes() {
     let play = Play::after("");
-    assert!(play.texts(CLOSE).contains("Region 60 | of table stock"), "{}", play.texts(CLOSE));
+    assert!(play.texts(CLOSE).contains("Region 60 | of table “stock”"), "{}", play.texts(CLOSE));
     // The table `orders` has an index too, but no TiFlash replica.
     let texts = play.texts(ZoomLevel::Cluster);
-    assert_eq!(texts.matches("index data: TiKV only").count(), 1, "{texts}");
+    assert_eq!(texts.matches("TiFlash skips indexes").count(), 1, "{texts}");
 }
 
 #[test]
@@ -639,7 +640,8 @@ fn a_table_whose_learners_are_complete_is_not_at_0_percent() {
     let mut seen = Vec::new();
     for _ in 0..300 {
         let texts = play.texts(ZoomLevel::Cluster).to_lowercase();
-        seen.push(["0% on tiflash", "not ready"].map(|label| texts.contains(label)));
+        let is_at_zero = texts.contains("0% copied to tiflash") || texts.contains("tiflash 0%");
+        seen.push([is_at_zero, texts.contains("not ready")]);
         play.wait(200);
     }
     seen.dedup();

@@ -306,7 +306,7 @@ mod slow {
         let marked: Vec<usize> =
             (1..).zip(is_marked).filter(|(_, is)| *is).map(|(step, _)| step).collect();
         assert_eq!(marked, [6, 7]);
-        assert_drawn(&story.steps[5], SceneFormat::Wide, &["Region 52808 of table item"]);
+        assert_drawn(&story.steps[5], SceneFormat::Wide, &["Region 52808 of table “item”"]);
         assert_drawn(&story.steps[7], SceneFormat::Wide, &["log lines in all"]);
         for format in SceneFormat::ALL {
             assert_eq!(
@@ -314,7 +314,7 @@ mod slow {
                 2,
                 "{format:?}"
             );
-            assert_drawn(&story.steps[6], format, &["listed, so", "not replace"]);
+            assert_drawn(&story.steps[6], format, &["listed", "so I added no"]);
         }
         assert_eq!(words(&story.steps[7], SceneFormat::Wide).matches("502: ").count(), 2);
         assert_eq!(count_parts(&story.steps[8], "leads"), [0, 0]);

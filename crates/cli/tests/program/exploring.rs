@@ -62,10 +62,11 @@ mod slow {
     #[test]
     fn releases_begins_with_the_answer_for_the_users_release() {
         let (_, text) = outcome(&mut regionscope(CAPS, "releases - --tikv 5.4.3", SCALE_IN));
-        let start = "Does every scale-in finish?\n\
-                     Affected: in 5.4.3, a store stays Offline. \
+        let unwrapped = text.replace('\n', " ");
+        let start = "Does every scale-in finish? \
+                     5.4.3 is affected: in the simulation, a store stays Offline. \
                      The bug is fixed in 6.1.0 and later";
-        assert!(text.starts_with(start), "{text}");
+        assert!(unwrapped.starts_with(start), "{text}");
         assert!(!text.contains("Provisional"), "a pipe gets only the final answer: {text}");
     }
 
@@ -97,7 +98,7 @@ mod slow {
         let (_, screen) = outcome(&mut terminal);
 
         let answer = "Provisional: Does every scale-in finish?\r\n\
-                      Affected: in 5.4.3, a store stays Offline.\r\n";
+                      5.4.3 is affected: in the simulation, a store stays Offline.\r\n";
         assert_eq!(screen.matches(answer).count(), 1, "{screen}");
         assert!(!screen.contains("8.5"), "{screen}");
     }

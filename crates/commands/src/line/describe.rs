@@ -7,7 +7,7 @@ use text::text;
 
 use crate::line::named::with_member_names;
 use crate::line::print::{command_line, machine_line};
-use crate::link_clauses::{delay_clause, message_fault_clause, route};
+use crate::link_clauses::{cut_clause, delay_clause, message_fault_clause, route};
 use crate::naming::Naming;
 use crate::read::words::{List, Size, Span};
 use crate::request::Request;
@@ -36,6 +36,7 @@ pub fn describe_command(command: &Command, naming: Naming<'_>) -> String {
         }
         Command::LoseDisk(store) => text!(naming, "disk-lost", store),
         Command::Machine(command) => describe_machine_command(command, naming),
+        Command::Cut(links) if links.both_ways => lang.capitalized(cut_clause(links, names, lang)),
         Command::Cut(links) => text!(naming, "links-cut", route = route(links, names, lang)),
         Command::Delay { links, by_ms } => {
             lang.capitalized(delay_clause(links, *by_ms, names, lang))

@@ -22,7 +22,7 @@ const LOW_LINE: f64 = 1.1;
 const ROOMY_LINE: f64 = 1.4;
 
 /// The space after the name of a release or a speaker, in ems.
-const COLUMN_GAP: f64 = 0.5;
+const COLUMN_GAP: f64 = 0.3;
 
 /// One line, ready to be drawn.
 struct WordedLine<'a> {
@@ -178,7 +178,7 @@ impl<'a> WordedLine<'a> {
         let naming = owner.hosts.naming(lang);
         WordedLine {
             release,
-            speaker: speaker(line, naming),
+            speaker: format!("{}:", speaker(line, naming)),
             wordings: wordings(line, naming),
             color: differs.then(|| side_color(line, owner)),
         }

@@ -97,7 +97,10 @@ mod slow {
         assert!(charts[charts.len() - 1].rows[0].name.starts_with("8.5"));
         for chart in &charts {
             assert_eq!(chart.text, "Does every scale-in finish?");
-            assert_eq!(chart.summary, "Affected: in 5.4.3, a store stays Offline.");
+            assert_eq!(
+                chart.summary,
+                "5.4.3 is affected: in the simulation, a store stays Offline."
+            );
         }
     }
 

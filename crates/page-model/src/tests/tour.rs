@@ -100,10 +100,7 @@ fn three_clicks_reveal_the_contrast_and_the_fourth_repairs_it() {
     assert_eq!(filled_label(&model), "Repair the 8.5.2 cluster");
 
     assert!(click(&mut model) < 150);
-    assert_eq!(
-        model.shown.narration().headline,
-        "Remove the dead member, and the replica comes back."
-    );
+    assert_eq!(model.shown.narration().headline, "Remove the dead learner, and PD adds a new one.");
     assert_eq!(large_values(&mut model), [WHOLE, WHOLE]);
     let texts = drawn_texts(&mut model);
     assert!(texts.contains("repaired by you") && !texts.contains("No store can"), "{texts}");

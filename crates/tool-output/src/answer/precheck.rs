@@ -224,7 +224,7 @@ mod tests {
             [
                 "test.t is not healthy: 3 findings",
                 "  The TiFlash replicas of test.t are stuck at stage 4 of 5, \
-                 “All learners copy the data”: TiFlash 4 is stopped",
+                 “All learners are caught up”: TiFlash 4 is stopped",
                 "  PD has not heard from store 4 for 722 s",
                 "  Learner 24 of Region 20 on store 4: that store is Disconnected",
             ]

@@ -192,7 +192,11 @@ fn a_stranded_leader_that_has_not_stepped_down_is_explained_by_its_hibernation()
     // Clients write to Region 60, so its leader was awake.
     for (shown, is_explained) in [(None, true), (STOCK, false)] {
         let sentence = play.narrate(shown).sentence;
-        assert_eq!(sentence.contains("Idle Regions hibernate"), is_explained, "{sentence}");
+        assert_eq!(
+            sentence.contains("Idle Regions send no heartbeats"),
+            is_explained,
+            "{sentence}"
+        );
     }
 }
 

@@ -508,6 +508,16 @@ pub(crate) fn draw_switch(pen: &mut Pen<'_>, column: &Column, (x, y): Point, cli
     pen.add_control(ControlRole::Switch(is_on), target, label, Area::new(click_span, band));
 }
 
+/// The nodes that a store cannot reach, if cut links are its only faults.
+fn unreachable_ends(pen: &Pen<'_>, column: &Column) -> Option<Vec<String>> {
+    let end = |badge: &FaultBadge| match badge {
+        FaultBadge::NoLink(store) => Some(pen.naming().store(*store)),
+        FaultBadge::NoPd => Some("PD".to_owned()),
+        _ => None,
+    };
+    column.badges.iter().map(end).collect()
+}
+
 /// Draws a badge with a store's worst fault, and the number of its others if there is room.
 pub(crate) fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span, y: f64) {
     let Some((worst, others)) = column.badges.split_first() else { return };
@@ -516,6 +526,9 @@ pub(crate) fn draw_fault_badge(pen: &mut Pen<'_>, column: &Column, card: Span, y
         let counted =
             text!(pen.lang, "picture-more-faults", fault = wordings[0], count = others.len());
         wordings.insert(0, counted);
+        if let Some(ends) = unreachable_ends(pen, column) {
+            wordings.insert(0, text!(pen.lang, "picture-no-link", store = pen.lang.list(&ends)));
+        }
     }
 
     let em = pen.em;

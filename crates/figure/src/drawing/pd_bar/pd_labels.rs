@@ -210,22 +210,36 @@ pub(crate) fn store_status(
     Some((color, vec![status_name(state, lang).to_owned()]))
 }
 
-/// The wordings of something that PD still believes, from "PD still thinks: Up" to "Up?".
+/// The wordings of something that PD still believes, from "PD thinks it is Up" to "Up?".
 fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
-    // A new leader of PD shows stores as Disconnected that never were, so "still" would be wrong.
-    let awaits_heartbeat = matches!(belief, PdBelief::Status(StoreStatus::Disconnected));
-    let belief = match belief {
+    let name = match belief {
         PdBelief::Status(status) => status.name(),
         PdBelief::LowSpace => lang.text("picture-low-space"),
         PdBelief::DownPeer => lang.text("picture-down-peer"),
         PdBelief::PendingPeer => lang.text("picture-pending-peer"),
     };
-    let longest = if awaits_heartbeat {
-        text!(lang, "picture-no-heartbeat-yet", belief)
-    } else {
-        text!(lang, "picture-still-thinks", belief)
+    let longest = match belief {
+        // A new leader of PD shows stores as Disconnected that never were.
+        PdBelief::Status(StoreStatus::Disconnected) => text!(lang, "picture-no-heartbeat-yet"),
+        PdBelief::Status(_) => text!(lang, "picture-thinks-status", status = name),
+        PdBelief::LowSpace | PdBelief::DownPeer | PdBelief::PendingPeer => {
+            text!(lang, "picture-still-thinks", belief = name)
+        }
     };
-    vec![longest, text!(lang, "picture-still-thinks-short", belief), format!("{belief}?")]
+    vec![longest, text!(lang, "picture-still-thinks-short", belief = name), format!("{name}?")]
+}
+
+/// A sentence that names the stores of `columns`, which share an outdated status in PD.
+pub(crate) fn outdated_status(columns: &[Column], naming: Naming<'_>) -> Option<String> {
+    let first = columns.first().filter(|column| !column.is_report_overdue)?;
+    let Some(PdBelief::Status(status)) = first.pd_belief else { return None };
+    let ids: Vec<_> = columns.iter().flat_map(|column| &column.stores).copied().collect();
+    let (lang, stores, count) = (naming.lang, naming.stores(&ids), ids.len());
+    Some(if status == StoreStatus::Disconnected {
+        text!(lang, "picture-no-heartbeat-yet-of", stores, count)
+    } else {
+        text!(lang, "picture-still-thinks-of", stores, count, status = status.name())
+    })
 }
 
 /// The wordings of a store's entry in PD's list of a Region's members, if PD has an outdated belief

@@ -187,6 +187,9 @@ fn state_labels(pen: &Pen<'_>) -> Vec<StateLabel> {
             // The bare state is the last resort.
             wordings = [named, wordings].concat();
         }
+        if let Some(sentence) = pd_labels::outdated_status(&columns[first..=last], pen.naming()) {
+            wordings.insert(0, sentence);
+        }
         // A belief would seem to contradict a state beside it, unless it names its own stores. Only
         // its shortest wording can follow a name, as in "store 2: Up?".
         if column.pd_belief.is_some()

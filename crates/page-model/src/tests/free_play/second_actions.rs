@@ -497,7 +497,7 @@ fn an_action_is_not_blamed_for_leaders_that_were_missing_before() {
     watch(&mut visitor.model, |model| model.shown.narration().headline.contains("new leader"));
     visitor.click("switch 1");
     visitor.model.refresh();
-    let headline = "TiKV 1 stopped, and Regions are waiting for new leaders.";
+    let headline = "TiKV 1 stopped, and some Regions wait for new leaders.";
     assert_eq!(visitor.model.shown.narration().headline, headline);
 }
 

@@ -30,6 +30,7 @@ pub(super) const RULES: &[ChangeRule] = &[
             "is electing a leader.",
             "waiting for a new leader",
             "waiting for new leaders",
+            "wait for new leaders",
         ],
         is_true: |run| run.lacks_leader() || !run.cluster.pd().gives_timestamps(),
     },
