@@ -1,5 +1,31 @@
 //! The pages of an author's story show how long its writes have failed.
 
+use sim::{RegionId, Release};
+use tests::rig::{ONE_REGION, Rig};
+use view::Projector;
+
+/// A story looks at its cluster only at the end of a step, which may be after the election.
+#[test]
+fn a_first_look_shows_no_working_writes_while_their_outage_lasts() {
+    let mut rig = Rig::new(ONE_REGION, Release::V8_5_8.behaviors(), 1);
+    rig.ask("load test.t 1/s");
+    rig.wait(5_500);
+    rig.ask("stop store 1");
+
+    let mut looks_with_leader = 0;
+    for _ in 0..600 {
+        rig.wait(50);
+        let view = Projector::default().project(&rig.cluster);
+        let row = view.matrix.row(RegionId(10)).expect("it is the only Region");
+        let is_failing = view.write_outages_of(None).iter().any(|outage| outage.end.is_none());
+        if is_failing && view.can_write(row) {
+            looks_with_leader += 1;
+            assert!(!view.do_writes_work(row), "at {:?}", view.at);
+        }
+    }
+    assert!(looks_with_leader > 0, "the outage has ended with the election");
+}
+
 mod slow {
     use anyhow::{Context, Result};
     use figure::Story;

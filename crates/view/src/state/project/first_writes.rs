@@ -6,7 +6,7 @@
 
 use sim::clients::{RequestKind, RequestOutcome};
 use sim::sorted::{SortedMap, SortedSet};
-use sim::{Cluster, RegionId};
+use sim::{Cluster, Millis, RegionId};
 
 use crate::state::cluster_view::{RegionRow, ReplicaMatrix};
 use crate::state::write_counts::written_tables;
@@ -15,6 +15,9 @@ use crate::state::write_counts::written_tables;
 pub(super) struct FirstWrites {
     /// The number of writes that each Region had answered when it was last seen in an outage.
     answered_in_outage: SortedMap<RegionId, u64>,
+    /// The moment of the last update. A story is updated only at the end of each step, so an
+    /// outage can begin and a new leader be elected in between.
+    updated_at: Millis,
 }
 
 impl FirstWrites {
@@ -27,7 +30,12 @@ impl FirstWrites {
         let mut waiting = SortedSet::new();
         let has_timestamps = cluster.pd().gives_timestamps();
         let is_held_up = |row: &RegionRow| row.voter_awaiting_snapshot().is_some();
-        let has_outage = !has_timestamps || !matrix.outages.is_empty();
+        let updated_at = std::mem::replace(&mut self.updated_at, cluster.now());
+        let lasting_outage = |region: Option<RegionId>| {
+            cluster.write_outages(region).last().filter(|outage| outage.end.is_none())
+        };
+        let has_outage =
+            !has_timestamps || !matrix.outages.is_empty() || lasting_outage(None).is_some();
         if !has_outage
             && self.answered_in_outage.is_empty()
             && !matrix.rows.iter().any(|row| is_held_up(row))
@@ -45,9 +53,14 @@ impl FirstWrites {
             let region = row.region;
             let answered =
                 stats.total_of_region(region, RequestKind::Write, RequestOutcome::Answered);
+            let has_unseen_outage =
+                lasting_outage(Some(region)).is_some_and(|outage| outage.start >= updated_at);
             if !has_timestamps || matrix.outages.contains_key(&region) {
                 self.answered_in_outage.insert(region, answered);
-            } else if is_held_up(row) || earlier.get(&region) == Some(&answered) {
+            } else if is_held_up(row)
+                || has_unseen_outage
+                || earlier.get(&region) == Some(&answered)
+            {
                 self.answered_in_outage.insert(region, answered);
                 waiting.insert(region);
             }
