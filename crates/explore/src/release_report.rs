@@ -333,7 +333,8 @@ mod tests {
             report.details(Lang::En),
             [
                 "The newest patch release, 7.5.8, fixes 1 of the incidents that affect you.",
-                "The newest long-term support (LTS) release, 8.5.8, fixes 4 of the incidents that affect you.",
+                "The newest long-term support (LTS) release, 8.5.8, fixes 4 of the incidents \
+                 that affect you.",
                 "Of the incidents that affect 7.5.6, 6 have no fix in any LTS release.",
             ]
         );

@@ -33,7 +33,8 @@ fn the_opening_says_where_pd_knows_no_leader() {
     {
         let report = short(&files(recording, 4));
         let mut opening = report.lines().take(3);
-        assert!(opening.any(|line| line.starts_with("PD does not know the leader") && line.contains(words)));
+        let start = "PD does not know the leader";
+        assert!(opening.any(|line| line.starts_with(start) && line.contains(words)));
     }
 }
 

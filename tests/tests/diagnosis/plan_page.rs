@@ -207,8 +207,8 @@ fn the_verdict_is_followed_by_what_to_do_first() {
     let snapshot = cluster("01-8.5.7");
     let page = html(&snapshot, None);
     let heading = format!("<strong>{}</strong></h1>", report(&snapshot, None).headline());
-    let next_step = "Next step</b> Start store 1 or store 4. One is enough, and no data is lost. Exception: \
-                     never start a store that was removed with \
+    let next_step = "Next step</b> Start store 1 or store 4. One is enough, and no data is \
+                     lost. Exception: never start a store that was removed with \
                      <code>tikv-ctl unsafe-recover</code>";
     assert!(page.contains(&heading) && page.contains(next_step), "{page}");
     let without_4 = BTreeSet::from([1, 6, 8].map(StoreId));
@@ -259,8 +259,8 @@ fn tables_of_a_large_cluster_are_folded() {
     // Each table of a row has lost so many Regions; those of the last row have together.
     let rows = blocks.iter().filter_map(|block| {
         let Caption { name, fault } = block.caption.as_ref()?;
-        let count = name.split_once(" and ").and_then(|(_, rest)| rest.strip_suffix(" more"));
-        let others = count.map_or(Some(0), |count| count.parse().ok())?;
+        let count = name.split_once(" + ").and_then(|(_, rest)| rest.split_once(" table"));
+        let others = count.map_or(Some(0), |(count, _)| count.parse().ok())?;
         Some((1 + others, fault.as_ref()?.1[0].split_once(" of ")?.0.parse().ok()?))
     });
     let mut rows: Vec<(usize, usize)> = rows.collect();

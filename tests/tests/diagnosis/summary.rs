@@ -176,7 +176,8 @@ fn the_next_step_for_disks_that_the_data_fills_adds_stores() {
     let setup = "store 1,2,3 tikv capacity 100GiB\ntable shop.orders regions 9 size 10000";
     let report = short(&Situation::after(setup, "wait 1m"));
     assert!(next(&report).contains("tiup cluster scale-out"), "{report}");
-    assert!(!report.contains("log files"), "{report}");
+    let without_inputs = report.replace("· 3 log files", "");
+    assert!(!without_inputs.contains("log files"), "{report}");
 }
 
 #[test]

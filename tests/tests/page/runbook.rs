@@ -32,7 +32,7 @@ fn texts_of_line(line: &str) -> Vec<&str> {
         "wait until tiup finished" => vec!["Wait until TiUP has finished"],
         "wait until store 5 is Tombstone" => vec!["Wait until tiflash-5 (store 5) is removed"],
         "wait until available sales.orders" => {
-            vec!["Wait until the TiFlash replicas of sales.orders"]
+            vec!["Wait until TiDB reports the TiFlash replicas of sales.orders as available"]
         }
         "wait 30s" => vec!["Wait 30 s"],
         "pd-ctl store" => vec![line, "\"count\": 5"],

@@ -89,7 +89,10 @@ mod slow {
         let story = library::load("tikv-18440").expect("it is in the library");
         let page = str::from_utf8(&SITE["incidents/tikv-18440.html"]).expect("it is text");
         for release in Release::ALL {
-            let words = first_words(recorded_answer(&story, release));
+            let words = match first_words(recorded_answer(&story, release)) {
+                "Affected" => "%1 is affected",
+                words => words,
+            };
             for name in release.patches() {
                 let [answer] = answers_on(page, &name)[..] else { panic!("{name}: not one") };
                 let (_, headline) = answer.split_once("headline\">").expect("it has a headline");

@@ -143,7 +143,7 @@ fn the_numbers_in_its_sentences_are_those_of_its_run() {
     assert_eq!(lost_writes(3), 0);
 
     let minutes = ms_until_answer(6) / MINUTE;
-    assert_says(6, format!("waited {minutes} minutes"), format!("等待了 {minutes} 分钟"));
+    assert_says(6, format!("After {minutes} minutes"), format!("等待了 {minutes} 分钟"));
 
     let lost = lost_writes(9);
     assert_says(9, format!("last {lost} writes"), format!("最后 {lost} 次写入"));

@@ -247,5 +247,8 @@ fn the_trainers_page_follows_a_lesson_that_another_tab_edits() {
     write(&mut CourseTab::new(&shared, WRITE), &edited);
     trainer.send(ClassroomMsg::Refresh);
     let link = trainer.trainer().link("").expect("it has a link");
-    assert_eq!(Lesson::from_link(&link).expect("it opens").source(), edited);
+    // A link has an empty line in place of each comment.
+    let lines = edited.split_inclusive('\n');
+    let in_link: String = lines.map(|it| if it.starts_with('#') { "\n" } else { it }).collect();
+    assert_eq!(Lesson::from_link(&link).expect("it opens").source(), in_link);
 }

@@ -68,8 +68,8 @@ impl Caption {
     }
 
     /// "(scheduler) lists the replicas". If it `names_region`, the line above the bar is "lists
-    /// the replicas of Region 60". That is for a panel with a release: an earlier one has introduced
-    /// PD, and this one's footer has the release in place of the Region's name.
+    /// the replicas of Region 60". That is for a panel with a release: an earlier one has
+    /// introduced PD, and this one's footer has the release in place of the Region's name.
     fn for_members(region: RegionId, names_region: bool, lang: Lang) -> Caption {
         let in_gutter = [text!(lang, "picture-pd-is"), text!(lang, "picture-pd-lists")];
         let longest = if names_region {

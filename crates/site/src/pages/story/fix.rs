@@ -124,11 +124,13 @@ mod tests {
             ("tikv-18440", "Fixed in 8.5.5. The story shows 8.5.8, which has the same fix."),
             (
                 "pd-10350",
-                "Fixed in 26.3.0. The story shows the development (master) branch, which has the same fix.",
+                "Fixed in 26.3.0. The story shows the development (master) branch, \
+                 which has the same fix.",
             ),
             (
                 "pd-10924",
-                "Fixed in 26.9.0. The story shows the development (master) branch, which has the same fix.",
+                "Fixed in 26.9.0. The story shows the development (master) branch, \
+                 which has the same fix.",
             ),
             ("tikv-17875", "This fix is our proposal and is not in any release."),
         ] {
