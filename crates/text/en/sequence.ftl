@@ -63,7 +63,7 @@ message-plan-report = Plan: only send a report
 message-plan-force = Plan: become leader without a majority
 message-plan-exit = Plan: end forced leadership, report
 message-plan-destroy = Plan: destroy your replica
-message-plan-demote = Plan: demote stores { $stores } (no vote)
+message-plan-demote = Plan: demote stores { $stores }
 message-plan-demote-none = Plan: demote failed members (empty list)
 message-plan-create = Plan: create an empty Region
 

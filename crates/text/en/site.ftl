@@ -2,7 +2,7 @@
 
 ## Figure
 
-figure-before = { $program } pre-{ $next } dev build
+figure-before = { $program } before { $next }
 figure-master = Master branch
 figure-proposed = Proposed fix
 figure-unreleased = unreleased

@@ -67,7 +67,7 @@ fn a_playing_step_names_what_runs_in_both_releases_and_then_gives_its_result() -
     ensure!(has(&playing, "words", "Now: "), "{playing}");
     let last = browser.execute("return samples.at(-1)", &[])?;
     ensure!(has(&last, "words", "Now: waiting 2 minutes."), "{last}");
-    for (text, is_shown) in [("pre-6.1.0", true), ("100%", false)] {
+    for (text, is_shown) in [("before 6.1.0", true), ("100%", false)] {
         ensure!(has(&playing, "picture", text) == is_shown, "{text}: {playing}");
     }
     let at_rest = browser.execute("return sample()", &[])?;

@@ -410,7 +410,7 @@ fn leave_and_return(browser: &Browser) -> Result<()> {
     for _ in 3..=browser.count(".story .step")? {
         browser.press(PAGE_DOWN)?;
     }
-    wait_for_text(browser, ".ended .ending", "A dead TiFlash replica stays")?;
+    wait_for_text(browser, ".ended .ending", "A dead member stays listed")?;
     browser.press(PAGE_DOWN)?;
     wait_for_text(browser, ".ended .ending", "Fixed in 8.5.5")?;
     browser.press(PAGE_DOWN)?;

@@ -37,7 +37,7 @@ fn a_hidden_part_is_not_drawn_and_nothing_else_moves() -> Result<()> {
         ("open 1008", "pd", "PD"),
         ("open 1008", "region-ids", "Region 1008"),
         ("open 1008", "other-regions", "more Regions"),
-        ("open 1008", "jargon", "members"),
+        ("open 1008", "jargon", "replicas"),
         ("", "4", "TiFlash"),
         ("", "roles", "Follower"),
         ("", "pd", "PD"),

@@ -970,7 +970,7 @@ mod random {
             return;
         }
         for words in
-            [" stopped", " is back", "has caught up", "Writes still fail", "network works again"]
+            [" stopped", " is back", "has caught up", "Writes still fail", "is connected again"]
         {
             assert!(headlines.iter().any(|it| it.contains(words)), "no headline said {words:?}");
         }

@@ -248,7 +248,7 @@ fn the_third_act_holds_the_change_back_and_repairs_the_table() {
             matches!(item.shape, Shape::Box(..)) && item.colors().eq([Color::Warn])
         };
         assert_eq!(beats[2][1].items.iter().filter(is_check_frame).count(), 2, "pause {pause}");
-        assert_shows(&beats[3][0], &["it knows 5 5 503 503"], pause);
+        assert_shows(&beats[3][0], &["known to PD 5 5 503 503"], pause);
         let is_repaired =
             |view: &ClusterView| view.tables[0].is_tiflash_ready() && view.totals.dead_peers == 0;
         assert!(views(&run).iter().all(is_repaired), "pause {pause}");

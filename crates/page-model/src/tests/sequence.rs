@@ -130,12 +130,12 @@ fn a_decision_leads_to_the_plans_that_differ() {
     let mut model = tour_at_contrast();
     click_picture(&mut model, 0, ClickTarget::Decision(0));
     assert!(
-        labels(&model, 0).contains(&"Plan: demote stores 1, 2, 502 (no vote)".to_owned()),
+        labels(&model, 0).contains(&"Plan: demote stores 1, 2, 502".to_owned()),
         "{:?}",
         labels(&model, 0)
     );
 
-    select(&mut model, 1, "Plan: demote stores 1, 2, 502, 503 (no vote)");
+    select(&mut model, 1, "Plan: demote stores 1, 2, 502, 503");
     let card = &model.shown.sequence().card.as_ref().expect("it is selected").message;
     let values = card.fields.iter().flat_map(|field| &field.values);
     let differing: Vec<&str> =
@@ -211,10 +211,7 @@ fn share_exports_the_messages_of_the_chosen_release() {
         let [Effect::Download { text, .. }] = update.effects.as_slice() else {
             panic!("it saves: {:?}", update.effects);
         };
-        assert!(
-            text.contains(&format!("Plan: demote TiKV 1, 2, TiFlash {stores} (no vote)\n")),
-            "{text}"
-        );
+        assert!(text.contains(&format!("Plan: demote TiKV 1, 2, TiFlash {stores}\n")), "{text}");
     }
 }
 

@@ -46,7 +46,7 @@ pub(crate) fn first_version_with_fix(scenario: &Scenario) -> Option<&'static str
     Version::parse_plain(first.name()).map(|_| first.name())
 }
 
-/// The name of a release without its program, such as "8.5.2" or "pre-6.1.0 dev build".
+/// The name of a release without its program, such as "8.5.2" or "before 6.1.0".
 pub(crate) fn short_release_label(release: Release, lang: Lang) -> String {
     figure::release_label(release, lang).replace("TiKV ", "")
 }

@@ -125,7 +125,8 @@ fn why_says_that_one_lagging_copy_fails_analytics_and_lists_the_stages() {
 
     let answer = screen.model.shown.panel().why.clone().expect("it was asked");
     let (_, mechanism) = answer.narrated.clone().expect("it is about the headline");
-    assert!(mechanism.text(Lang::En).contains("if a running replica lags"), "{mechanism:?}");
+    let explanation = mechanism.text(Lang::En);
+    assert!(explanation.contains("if a running replica cannot catch up"), "{mechanism:?}");
     assert!(format!("{:?}", answer.stages).contains("is not applying its Raft log"), "{answer:?}");
 }
 

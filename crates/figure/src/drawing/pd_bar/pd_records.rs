@@ -218,8 +218,8 @@ fn fitting_level(pen: &Pen<'_>, labels: &[StateLabel], available: Span) -> Optio
     let total_width = |level: usize| -> f64 {
         labels.iter().map(|label| pen.text_width(label.wording(level), label.font) + padding).sum()
     };
-    // A label has at most three wordings: with long store names, with short ones, and bare.
-    (0..3).find(|level| total_width(*level) <= available.width - LABEL_GAP * pen.em)
+    // A label has at most four wordings, from one with full store names to the bare state.
+    (0..4).find(|level| total_width(*level) <= available.width - LABEL_GAP * pen.em)
 }
 
 /// Returns the text and the span of each label. All labels use the same level of wording: the
