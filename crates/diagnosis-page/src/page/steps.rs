@@ -42,7 +42,7 @@ impl ReportPage<'_> {
     pub(super) fn cure_heading(&self, id: CureId, heading: String) -> Html {
         html! {
             <div class="cure-head">
-                <h4>{ heading }</h4>
+                <h4>{ terms::with_code(&heading) }</h4>
                 if real_cluster::can_play(self.report, id) {
                     <output></output>
                     <span>{ self.lang.text("plan-page-try-means") }</span>
