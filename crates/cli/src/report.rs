@@ -223,20 +223,17 @@ impl ExpectationResult {
         Ok(())
     }
 
-    /// A sentence that says how many conditions were met, or that they did not apply to this run.
+    /// A sentence that says whether the conditions were met, or that they did not apply to this run.
     /// `None` if the scenario expects nothing of these releases.
     pub(crate) fn summary(all: &[ExpectationResult], run: &Run) -> Option<String> {
         let checks: Vec<_> = all.iter().flat_map(|expected| &expected.checks).collect();
         let unmet_count = checks.iter().filter(|check| !check.as_expected).count();
         Some(match (checks.len(), unmet_count) {
             (0, _) => return unchecked_note(run),
-            (1, 0) => "The result is as the scenario predicts.".to_owned(),
-            (1, _) => "The result is not as the scenario predicts.".to_owned(),
-            (2, 0) => "Both results are as the scenario predicts.".to_owned(),
-            (count, 0) => format!("All {count} results are as the scenario predicts."),
-            (count, 1) => format!("1 of {count} results is not as the scenario predicts."),
+            (_, 0) => "This is the outcome that the scenario expects.".to_owned(),
+            (1, _) => "The scenario expects another outcome.".to_owned(),
             (count, _) => {
-                format!("{unmet_count} of {count} results are not as the scenario predicts.")
+                format!("The scenario expects another outcome in {unmet_count} of {count} checks.")
             }
         })
     }

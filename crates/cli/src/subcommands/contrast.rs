@@ -180,7 +180,7 @@ impl Contrast {
             return ExpectationResult::print(&self.expected, &self.run, width, out);
         }
         ExpectationResult::print_unmet(&self.expected, width, out)?;
-        let hint = "For all values and the causes, add --full.";
+        let hint = "To see every check and why the releases differ, add --full.";
         let last_line = match ExpectationResult::summary(&self.expected, &self.run) {
             Some(summary) => format!("{summary} {hint}"),
             None => hint.to_owned(),
