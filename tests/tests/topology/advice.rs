@@ -54,8 +54,8 @@ fn a_missing_label_is_added_in_its_place_and_names_the_loss_that_it_widens() {
 fn two_changes_are_named_if_one_is_not_enough() {
     let file = with_setting(&three_zones(2), "isolation-level: zone");
     let advice = advice(&file, "Two machines (worst case)").expect("the cell is red");
-    let start = "With 5 replicas and PD’s `isolation-level` cleared (so that replicas may share a \
-                 location), all rows";
+    let start = "With 5 replicas and replicas allowed to share a location (clear PD’s \
+                 `isolation-level`), all rows";
     assert!(advice.starts_with(start), "{advice}");
 }
 
