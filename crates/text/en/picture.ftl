@@ -186,10 +186,10 @@ picture-pd-awaits-report = Recovery waits for a report from store { $store }
 picture-pd-awaits-report-short = Recovery waits for store { $store }
 picture-pd-found-nothing = “Recovery finished: I found nothing to repair”
 picture-pd-found-nothing-short = “Recovery found nothing to repair”
-picture-pd-listed = PD still lists the dead replica and adds none
-picture-pd-listed-short = Still listed
-picture-pd-added = Dead replica removed, so PD added a new one
-picture-pd-added-short = PD added a new one
+picture-pd-listed = “Dead replica still listed: I add no new one”
+picture-pd-listed-short = “Still listed”
+picture-pd-added = “Dead replica removed: I added a new one”
+picture-pd-added-short = “I added a new one”
 picture-pd-gap = Health check: no record of store { $store }. Repair first
 picture-pd-gap-short = Check: no record of { $store }
 picture-pd-gap-and-dead = Health check: no record of store { $store }, and store { $dead } is dead
@@ -394,7 +394,7 @@ picture-tables = { $count } tables
 picture-no-table = other data
 picture-table-and-other = { $table } + other
 picture-writes = Writes
-picture-writes-to = Writes to table “{ $table }”
+picture-writes-to = Writes to { $table }
 picture-writes-to-region = Writes to Region { $region }
 picture-writes-fail = Writes fail
 picture-some-fail = Some writes fail
@@ -528,7 +528,7 @@ measure-elsewhere = in other Regions
 
 ## Key ranges
 
-ranges-rows-of = Rows of table { $table }
+ranges-rows-of = Rows of { $table }
 ranges-first = first
 ranges-last = last
 ranges-from-to = rows from { $from } up to { $to }

@@ -209,7 +209,7 @@ fn a_frame_opens_on_key_ranges() -> Result<()> {
         let heading = if address.contains("lang=zh") {
             format!("{table} 的行")
         } else {
-            format!("Rows of table {table}")
+            format!("Rows of {table}")
         };
         wait_for_text(&browser, DRAWN, &heading).with_context(|| address.clone())?;
     }

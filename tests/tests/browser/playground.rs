@@ -119,7 +119,7 @@ fn ending_names_three_causes_and_leads_through_the_other_acts() -> Result<()> {
         playground::take_step(&browser, words)?;
     }
     wait_for_text(&browser, ".tour-ending", view::Lang::En.text("tour-seen-all"))?;
-    wait_for_text(&browser, ".tour-releases", "Upgrade to 8.5.8")?;
+    wait_for_text(&browser, ".tour-releases", "upgrade to 8.5.8")?;
     ensure!(browser.count(".tour-ending .strip")? == 0, "the chart is not folded");
     browser.find(".tour-ending summary")?.send_keys(tests::page::ENTER)?;
     wait_for_text(&browser, ".tour-ending .says-yes mark", "avoid 8.5.7")?;

@@ -91,8 +91,8 @@ fn the_timeline_names_its_region_or_the_one_table_that_is_written_to() {
     assert_eq!(model.shown.track().label, "Writes to Region 60");
     model.open_region(RegionId(40));
     model.refresh();
-    assert_eq!(model.shown.track().label, "Writes to table “stock”", "nobody writes to Region 40");
-    assert_eq!(Visitor::new("Whole cluster").model.shown.track().label, "Writes to table “stock”");
+    assert_eq!(model.shown.track().label, "Writes to stock", "nobody writes to Region 40");
+    assert_eq!(Visitor::new("Whole cluster").model.shown.track().label, "Writes to stock");
 }
 
 /// The timeline's bars after these lines, each as whether writes succeeded and whether they failed.
