@@ -223,7 +223,7 @@ impl ExpectationResult {
         Ok(())
     }
 
-    /// A sentence that says whether the conditions were met, or that they did not apply to this run.
+    /// A sentence that says whether the conditions were met, or that they did not apply.
     /// `None` if the scenario expects nothing of these releases.
     pub(crate) fn summary(all: &[ExpectationResult], run: &Run) -> Option<String> {
         let checks: Vec<_> = all.iter().flat_map(|expected| &expected.checks).collect();
