@@ -172,7 +172,7 @@ pub(crate) fn search_epilog() -> StyledStr {
     format_epilog(SEARCH, codes)
 }
 
-/// What the exit codes from 0 upwards mean for a command that checks a result.
+/// The meaning of each exit code, from 0 upwards, for a command that checks a result.
 pub(crate) type ExitCodes = &'static [&'static str];
 
 const STOPPED_EARLY: &str = "no result: the simulation was too long and was stopped early";

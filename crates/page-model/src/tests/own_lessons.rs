@@ -249,6 +249,7 @@ fn the_trainers_page_follows_a_lesson_that_another_tab_edits() {
     let link = trainer.trainer().link("").expect("it has a link");
     // A link has an empty line in place of each comment.
     let lines = edited.split_inclusive('\n');
-    let in_link: String = lines.map(|it| if it.starts_with('#') { "\n" } else { it }).collect();
+    let in_link: String =
+        lines.map(|line| if line.starts_with('#') { "\n" } else { line }).collect();
     assert_eq!(Lesson::from_link(&link).expect("it opens").source(), in_link);
 }
