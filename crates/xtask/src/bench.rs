@@ -10,6 +10,7 @@ use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 
@@ -272,9 +273,7 @@ fn measure_scorm(workspace: &Workspace) -> Result<String> {
         let zip = folder.path().join(row);
         let mut command = workspace.command(workspace.target().join("release/regionscope"));
         command.arg("scorm").args(course_file.map(|name| folder.path().join(name)));
-        let stopwatch = Stopwatch::start();
-        run_bench(command.arg("--out").arg(&zip))?;
-        let seconds = stopwatch.elapsed().as_secs_f64();
+        let seconds = time_program(command.arg("--out").arg(&zip))?.as_secs_f64();
         rows += &format!("{row}\t{seconds:.2} s, {} KB\n", fs::metadata(&zip)?.len() / 1_000);
     }
     Ok(rows)
@@ -295,9 +294,7 @@ fn measure_talks(workspace: &Workspace) -> Result<String> {
         let file = folder.path().join(format!("{row}.html"));
         let mut command = workspace.command(workspace.target().join("release/regionscope"));
         command.arg("figure").args(stories).arg("--single-file");
-        let stopwatch = Stopwatch::start();
-        run_bench(command.arg("--out").arg(&file))?;
-        let seconds = stopwatch.elapsed().as_secs_f64();
+        let seconds = time_program(command.arg("--out").arg(&file))?.as_secs_f64();
         rows += &format!("{row}\t{seconds:.2} s, {} KB\n", fs::metadata(&file)?.len() / 1_000);
     }
     Ok(rows)
@@ -306,9 +303,8 @@ fn measure_talks(workspace: &Workspace) -> Result<String> {
 /// The row for `regionscope list --tikv`, from its start until it has exited.
 fn measure_list(workspace: &Workspace) -> Result<String> {
     let mut command = workspace.command(workspace.target().join("release/regionscope"));
-    let stopwatch = Stopwatch::start();
-    run_bench(command.args(["list", "--tikv", "7.5.6"]))?;
-    Ok(format!("list-release\t{} ms", stopwatch.elapsed().as_millis()))
+    let time = time_program(command.args(["list", "--tikv", "7.5.6"]))?;
+    Ok(format!("list-release\t{} ms", time.as_millis()))
 }
 
 /// The rows for `regionscope precheck` with its advice, after two of three zones are lost for good.
@@ -387,11 +383,26 @@ fn measure_in_browser(workspace: &Workspace) -> Result<BTreeMap<String, String>>
     medians(|| run_bench(&mut page_bench))
 }
 
-/// Runs a measuring program, and returns its output.
+/// Runs a measuring program, and returns its output. Each line is also printed at once, because
+/// the table comes only after half an hour or more, and not at all if a later program fails.
 fn run_bench(program: &mut Command) -> Result<String> {
-    let output = program.stderr(Stdio::inherit()).output().context("cannot start a bench")?;
-    ensure!(output.status.success(), "a bench failed");
-    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    let mut bench = program.stdout(Stdio::piped()).spawn().context("cannot start a bench")?;
+    let mut output = String::new();
+    for line in BufReader::new(bench.stdout.take().context("the bench has no output")?).lines() {
+        let line = line?;
+        println!("   {line}");
+        output += &format!("{line}\n");
+    }
+    ensure!(bench.wait()?.success(), "a bench failed");
+    Ok(output)
+}
+
+/// Runs `regionscope` to its end, and returns how long that took. Fails if the program fails.
+fn time_program(program: &mut Command) -> Result<Duration> {
+    let stopwatch = Stopwatch::start();
+    let status = program.stdout(Stdio::null()).status().context("cannot start the program")?;
+    ensure!(status.success(), "{program:?} failed");
+    Ok(stopwatch.elapsed())
 }
 
 /// Calls `measure` [`RUNS`] times for its lines `ROW<tab>MEASURED`, and returns each row's median.
