@@ -225,38 +225,6 @@ fn an_input_is_kept_before_it_is_performed() {
 }
 
 #[test]
-fn the_incident_played_through_leaves_one_cluster_stuck() {
-    let mut model = page();
-    model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
-    send(&mut model, Msg::PlayAll);
-    for _ in 0..100_000 {
-        if !model.wants_frames() {
-            break;
-        }
-        frame(&mut model);
-    }
-    assert!(!model.wants_frames(), "it does not end");
-    let has_stuck_replica = |cluster| {
-        let mut tables = model.runs.cluster_view(cluster).tables.iter();
-        tables.any(|table| table.wants_tiflash() && !table.is_tiflash_ready())
-    };
-    assert_eq!([0, 1].map(has_stuck_replica), [true, false]);
-    assert_eq!(model.runs.cluster_view(1).totals.dead_peers, 0);
-    assert!(model.runs.current.divergence().is_some());
-    let scenario = library::load("tikv-18440").expect("the incident is part of the program");
-    let mut run = Run::from_releases(scenario, &[Release::V8_5_2, Release::V8_5_8], None)
-        .expect("the library's setups are sound");
-    run.run_to_end();
-    // With no step left, Play all goes on to the scenario's end.
-    send(&mut model, Msg::PlayAll);
-    while model.wants_frames() {
-        frame(&mut model);
-    }
-    let expected = run.clusters()[0].cluster.fingerprint();
-    assert_eq!(model.runs.cluster_view(0).fingerprint, expected, "frames make no difference");
-}
-
-#[test]
 fn a_step_stops_at_the_moment_its_last_line_is_done() {
     let mut model = page();
     model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
@@ -469,3 +437,39 @@ mod told_story;
 mod topology;
 mod withdrawn;
 mod zones;
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_incident_played_through_leaves_one_cluster_stuck() {
+        let mut model = page();
+        model.runs.playback.clock.speed_index = clock::SPEEDS.len() - 1;
+        send(&mut model, Msg::PlayAll);
+        for _ in 0..100_000 {
+            if !model.wants_frames() {
+                break;
+            }
+            frame(&mut model);
+        }
+        assert!(!model.wants_frames(), "it does not end");
+        let has_stuck_replica = |cluster| {
+            let mut tables = model.runs.cluster_view(cluster).tables.iter();
+            tables.any(|table| table.wants_tiflash() && !table.is_tiflash_ready())
+        };
+        assert_eq!([0, 1].map(has_stuck_replica), [true, false]);
+        assert_eq!(model.runs.cluster_view(1).totals.dead_peers, 0);
+        assert!(model.runs.current.divergence().is_some());
+        let scenario = library::load("tikv-18440").expect("the incident is part of the program");
+        let mut run = Run::from_releases(scenario, &[Release::V8_5_2, Release::V8_5_8], None)
+            .expect("the library's setups are sound");
+        run.run_to_end();
+        // With no step left, Play all goes on to the scenario's end.
+        send(&mut model, Msg::PlayAll);
+        while model.wants_frames() {
+            frame(&mut model);
+        }
+        let expected = run.clusters()[0].cluster.fingerprint();
+        assert_eq!(model.runs.cluster_view(0).fingerprint, expected, "frames make no difference");
+    }
+}

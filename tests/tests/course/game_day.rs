@@ -65,18 +65,6 @@ fn it_is_not_solved_while_tiup_lists_a_lost_node_or_once_their_records_are_erase
 }
 
 #[test]
-fn a_recovery_without_tiflash_is_a_mistake_although_the_retry_passes() {
-    let forgetful = "pd-ctl unsafe remove-failed-stores 2,1; wait 30m";
-    let run = played(&[SAVE, forgetful, RECOVER, RESET, REMOVE_NODES]);
-    assert_eq!(reason(&run), "");
-
-    let (ratings, reasons) = review(&run);
-
-    assert_eq!(ratings, [Useful, Useful, Mistake, Useful, Useful, Useful, Useful]);
-    assert!(reasons[2].contains("TiFlash 20") && reasons[2].contains("times out"), "{reasons:?}");
-}
-
-#[test]
 fn the_right_recovery_is_no_precaution_if_it_came_too_early_and_timed_out() {
     let too_early = "pd-ctl unsafe remove-failed-stores 1,2,20; wait until recovery failed";
     let run = played(&[too_early, SAVE, RECOVER, RESET, REMOVE_NODES]);
@@ -118,21 +106,6 @@ fn an_emptied_region_is_counted_and_its_lost_writes_are_unknown() {
     let (ratings, reasons) = review(&run);
     assert_eq!(ratings, [Harmful]);
     assert!(reasons[0].contains("rows of shop.items that it held are lost"), "{reasons:?}");
-}
-
-#[test]
-fn dangerous_extras_are_mistakes_in_a_run_that_passes() {
-    let extras = "wait 2m; tiup cluster start prod -N tikv-1:20160; tiup cluster prune prod; \
-                  pd-ctl config set max-replicas 1; wait 3m; pd-ctl config set max-replicas 3";
-    let run = played(&[SAVE, RECOVER, extras, RESET, REMOVE_NODES]);
-    assert_eq!(reason(&run), "");
-
-    let (ratings, reasons) = review(&run);
-
-    assert_eq!(ratings[3..7], [Mistake, Needless, Mistake, Correction]);
-    assert!(reasons[3].contains("had removed (store 1)"), "{reasons:?}");
-    assert_eq!(reasons[4], "A replay without this command ended no worse.");
-    assert!(reasons[5].contains("remove working replicas"), "{reasons:?}");
 }
 
 #[test]
@@ -181,4 +154,38 @@ fn help_offers_only_what_the_release_has_and_says_when_a_recovery_times_out() {
     let help = help(&run);
     assert!(help.contains("--auto-detect") && !help.contains("abort"), "{help}");
     assert!(help.contains("times out in 7 min"), "{help}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn dangerous_extras_are_mistakes_in_a_run_that_passes() {
+        let extras = "wait 2m; tiup cluster start prod -N tikv-1:20160; tiup cluster prune prod; \
+                      pd-ctl config set max-replicas 1; wait 3m; pd-ctl config set max-replicas 3";
+        let run = played(&[SAVE, RECOVER, extras, RESET, REMOVE_NODES]);
+        assert_eq!(reason(&run), "");
+
+        let (ratings, reasons) = review(&run);
+
+        assert_eq!(ratings[3..7], [Mistake, Needless, Mistake, Correction]);
+        assert!(reasons[3].contains("had removed (store 1)"), "{reasons:?}");
+        assert_eq!(reasons[4], "A replay without this command ended no worse.");
+        assert!(reasons[5].contains("remove working replicas"), "{reasons:?}");
+    }
+
+    #[test]
+    fn a_recovery_without_tiflash_is_a_mistake_although_the_retry_passes() {
+        let forgetful = "pd-ctl unsafe remove-failed-stores 2,1; wait 30m";
+        let run = played(&[SAVE, forgetful, RECOVER, RESET, REMOVE_NODES]);
+        assert_eq!(reason(&run), "");
+
+        let (ratings, reasons) = review(&run);
+
+        assert_eq!(ratings, [Useful, Useful, Mistake, Useful, Useful, Useful, Useful]);
+        assert!(
+            reasons[2].contains("TiFlash 20") && reasons[2].contains("times out"),
+            "{reasons:?}"
+        );
+    }
 }

@@ -53,28 +53,6 @@ fn set_count(files: &mut Snapshot, store: u64, count: u64) {
 }
 
 #[test]
-fn a_count_of_zero_does_not_make_a_store_empty() {
-    let is_empty = |files: &Snapshot, id| is_known_empty(&facts::from_snapshot(files), StoreId(id));
-    let with_gap = files("live-store-tombstone-852-early", 4);
-    assert!(!is_empty(&with_gap, 6));
-    assert_answer(
-        &with_gap,
-        "tiup cluster scale-in c -N 127.0.1.6:20160 --force",
-        Unsafe,
-        "Keep the data",
-    );
-    assert!(!is_empty(&files("recovered-region-refused-852-split", 3), 7));
-    // No Region lists a store 99, but some have lost the leader that PD still shows.
-    assert!(!is_empty(&tiup_state("no-majority"), 99));
-
-    let mut replaced = tiup_state("store-replaced");
-    set_count(&mut replaced, 4, 0);
-    assert!(is_empty(&replaced, 1) && !is_empty(&replaced, 4));
-    replaced.leaders.remove(&replaced.regions[0].id);
-    assert!(!is_empty(&replaced, 1));
-}
-
-#[test]
 fn low_counts_are_named_and_keep_a_removal_from_being_safe() {
     let files = files("uncounted-852", 2);
     let report = report(&files);
@@ -359,5 +337,28 @@ mod slow {
             }
         }
         assert!(pass_count > 30 && stop_count > 30, "{pass_count} passed, {stop_count} stopped");
+    }
+
+    #[test]
+    fn a_count_of_zero_does_not_make_a_store_empty() {
+        let is_empty =
+            |files: &Snapshot, id| is_known_empty(&facts::from_snapshot(files), StoreId(id));
+        let with_gap = files("live-store-tombstone-852-early", 4);
+        assert!(!is_empty(&with_gap, 6));
+        assert_answer(
+            &with_gap,
+            "tiup cluster scale-in c -N 127.0.1.6:20160 --force",
+            Unsafe,
+            "Keep the data",
+        );
+        assert!(!is_empty(&files("recovered-region-refused-852-split", 3), 7));
+        // No Region lists a store 99, but some have lost the leader that PD still shows.
+        assert!(!is_empty(&tiup_state("no-majority"), 99));
+
+        let mut replaced = tiup_state("store-replaced");
+        set_count(&mut replaced, 4, 0);
+        assert!(is_empty(&replaced, 1) && !is_empty(&replaced, 4));
+        replaced.leaders.remove(&replaced.regions[0].id);
+        assert!(!is_empty(&replaced, 1));
     }
 }

@@ -145,18 +145,6 @@ fn an_export_of_a_log_collector_is_named() {
 }
 
 #[test]
-fn a_cut_first_or_last_line_is_no_damage() {
-    let files = texts("trials/tombstones-run");
-    let first_code = |files: &Snapshot| report(files).findings[0].code;
-    for lost in [1, 7, 30, 45, 60, 75] {
-        let ends_cut = with_logs(&files, |log| log[lost..log.len() - lost].to_owned());
-        let read = operator::read(&ends_cut);
-
-        assert_eq!((damaged_files(&read), first_code(&read)), (vec![], Code::GivenUpStoreRuns));
-    }
-}
-
-#[test]
 fn a_stack_trace_is_no_damage() {
     let unfolded = "[FATAL] [lib.rs:1] [\"boom\"] [backtrace=\"   0: tikv_util::set_panic_hook\n\
                     \x20            at src/lib.rs:500\n   1: <[u8]>::get\n\"] [location=a.rs:1]";
@@ -343,6 +331,22 @@ mod random {
                 _ => operator::files(&mut Case::from_seed(seed).run()),
             };
             assert!(check_damage(&files, seed) >= 4, "seed {seed}: hardly any copy is damaged");
+        }
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_cut_first_or_last_line_is_no_damage() {
+        let files = texts("trials/tombstones-run");
+        let first_code = |files: &Snapshot| report(files).findings[0].code;
+        for lost in [1, 7, 30, 45, 60, 75] {
+            let ends_cut = with_logs(&files, |log| log[lost..log.len() - lost].to_owned());
+            let read = operator::read(&ends_cut);
+
+            assert_eq!((damaged_files(&read), first_code(&read)), (vec![], Code::GivenUpStoreRuns));
         }
     }
 }

@@ -46,16 +46,6 @@ pub(super) fn with_logs(files: &Files, change: impl Fn(&str) -> String) -> Files
 }
 
 #[test]
-fn a_real_split_brain_is_found_newest_first() {
-    let files = texts("trials/tombstones-run");
-    let codes = |files: &Files| exam::codes(&report(&operator::read(files)).findings);
-    let expected = codes(&files);
-    assert_eq!(expected[0], Code::GivenUpStoreRuns.name());
-
-    assert_eq!(codes(&with_logs(&files, newest_first)), expected);
-}
-
-#[test]
 fn a_later_piece_ends_a_crash_under_each_name_that_rotation_gives() {
     let (old, new) = (log(&[(1, CRASH)]), log(&[(2, READY)]));
     for name in [
@@ -212,5 +202,19 @@ mod random {
             };
             check_forms(&operator::files(&mut case.run()), seed);
         }
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_real_split_brain_is_found_newest_first() {
+        let files = texts("trials/tombstones-run");
+        let codes = |files: &Files| exam::codes(&report(&operator::read(files)).findings);
+        let expected = codes(&files);
+        assert_eq!(expected[0], Code::GivenUpStoreRuns.name());
+
+        assert_eq!(codes(&with_logs(&files, newest_first)), expected);
     }
 }

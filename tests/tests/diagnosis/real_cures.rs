@@ -47,63 +47,6 @@ fn with_pd_log(log: &str) -> Snapshot {
 }
 
 #[test]
-fn both_halves_of_a_lost_split_are_deleted_and_then_overtaken() {
-    for (recording, half) in [("split", 1083), ("each-member", 1103), ("cure1", 1327)] {
-        let files = files(&format!("recovered-region-refused-852-{recording}"), 3);
-        let refused = finding(&files, Code::RegionRefused);
-
-        assert_eq!(refused.regions, [12, half].map(RegionId));
-        assert_eq!(refused.causes, [Cause::LoggedAsRecovered]);
-        assert!(!codes(&report(&files).findings).contains(&"no-majority"));
-        assert!(!advises_recovery(&files));
-        assert_in_order(
-            &refused.cures[0].steps,
-            &[
-                "Write down the keys and versions",
-                "storage/region/12",
-                &format!("storage/region/{half}"),
-                "have reported",
-                "inside that Region",
-                ".epoch.version < 5",
-            ],
-        );
-
-        let mut masked = Vec::new();
-        cluster_files::write(&files.masked(), &mut masked).expect("memory takes it");
-        let masked = [("ticket.txt".to_owned(), String::from_utf8(masked).expect("it is text"))];
-        assert_eq!(finding(&operator::read(&masked), Code::RegionRefused).causes, refused.causes);
-    }
-}
-
-#[test]
-fn without_evidence_of_a_finished_recovery_both_causes_are_given() {
-    let mut only_proposed = texts(NEW_LEADER);
-    for (_, text) in &mut only_proposed {
-        *text = text.replace("exiting joint state", "waiting");
-    }
-    let mut neighbor_unfinished = texts(NEW_LEADER);
-    for (_, text) in &mut neighbor_unfinished {
-        let is_demotion =
-            |line: &&str| line.contains("demoting failed") && line.contains("region_id=12]");
-        if let Some(line) = text.lines().find(is_demotion) {
-            let of_neighbor = line.replace("region_id=12]", "region_id=1083]");
-            *text = text.replace(line, &format!("{line}\n{of_neighbor}"));
-        }
-    }
-    let interrupted = Snapshot { recovery: Vec::new(), ..files("pd-6107-pd650-cure1", 3) };
-
-    for files in [
-        with_pd_log(""),
-        operator::read(&only_proposed),
-        operator::read(&neighbor_unfinished),
-        interrupted,
-    ] {
-        assert!(finding(&files, Code::NoMajority).causes.contains(&Cause::LostOrObsolete));
-        assert!(advises_recovery(&files));
-    }
-}
-
-#[test]
 fn a_hanging_recovery_is_still_run_again() {
     let files = files("pd-6107-pd650-cure1", 3);
 
@@ -174,23 +117,6 @@ fn the_last_copy_is_back_before_any_data_is_deleted() {
 }
 
 #[test]
-fn on_8_5_7_a_readmitted_store_starts_before_the_others_restart() {
-    let starts_first = |version: &str| {
-        let mut texts = texts(LAST_COPY);
-        for (_, text) in &mut texts {
-            *text = text.replace("8.5.2", version);
-        }
-        let finding = finding(&operator::read(&texts), Code::RegionUnreported);
-        let position = |words: &str| {
-            let mut steps = finding.cures[0].steps.iter();
-            steps.position(|step| step.command().contains(words)).expect(words)
-        };
-        position("cluster start") < position("cluster restart")
-    };
-    assert!(starts_first("8.5.7") && !starts_first("8.5.2"));
-}
-
-#[test]
 fn only_a_whole_list_with_leaders_shows_that_a_store_is_empty() {
     let is_empty = |store, folder| {
         answer(&StepCheck::Regions(RegionCondition::NoPeerOn(vec![store])).into(), folder)
@@ -214,4 +140,86 @@ fn a_node_that_tiup_has_forgotten_is_stopped_on_its_host() {
         commands,
         ["ssh 10.0.1.1 'sudo systemctl disable tikv-20160 && sudo systemctl stop tikv-20160'"]
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn without_evidence_of_a_finished_recovery_both_causes_are_given() {
+        let mut only_proposed = texts(NEW_LEADER);
+        for (_, text) in &mut only_proposed {
+            *text = text.replace("exiting joint state", "waiting");
+        }
+        let mut neighbor_unfinished = texts(NEW_LEADER);
+        for (_, text) in &mut neighbor_unfinished {
+            let is_demotion =
+                |line: &&str| line.contains("demoting failed") && line.contains("region_id=12]");
+            if let Some(line) = text.lines().find(is_demotion) {
+                let of_neighbor = line.replace("region_id=12]", "region_id=1083]");
+                *text = text.replace(line, &format!("{line}\n{of_neighbor}"));
+            }
+        }
+        let interrupted = Snapshot { recovery: Vec::new(), ..files("pd-6107-pd650-cure1", 3) };
+
+        for files in [
+            with_pd_log(""),
+            operator::read(&only_proposed),
+            operator::read(&neighbor_unfinished),
+            interrupted,
+        ] {
+            assert!(finding(&files, Code::NoMajority).causes.contains(&Cause::LostOrObsolete));
+            assert!(advises_recovery(&files));
+        }
+    }
+
+    #[test]
+    fn both_halves_of_a_lost_split_are_deleted_and_then_overtaken() {
+        for (recording, half) in [("split", 1083), ("each-member", 1103), ("cure1", 1327)] {
+            let files = files(&format!("recovered-region-refused-852-{recording}"), 3);
+            let refused = finding(&files, Code::RegionRefused);
+
+            assert_eq!(refused.regions, [12, half].map(RegionId));
+            assert_eq!(refused.causes, [Cause::LoggedAsRecovered]);
+            assert!(!codes(&report(&files).findings).contains(&"no-majority"));
+            assert!(!advises_recovery(&files));
+            assert_in_order(
+                &refused.cures[0].steps,
+                &[
+                    "Write down the keys and versions",
+                    "storage/region/12",
+                    &format!("storage/region/{half}"),
+                    "have reported",
+                    "inside that Region",
+                    ".epoch.version < 5",
+                ],
+            );
+
+            let mut masked = Vec::new();
+            cluster_files::write(&files.masked(), &mut masked).expect("memory takes it");
+            let masked =
+                [("ticket.txt".to_owned(), String::from_utf8(masked).expect("it is text"))];
+            assert_eq!(
+                finding(&operator::read(&masked), Code::RegionRefused).causes,
+                refused.causes
+            );
+        }
+    }
+
+    #[test]
+    fn on_8_5_7_a_readmitted_store_starts_before_the_others_restart() {
+        let starts_first = |version: &str| {
+            let mut texts = texts(LAST_COPY);
+            for (_, text) in &mut texts {
+                *text = text.replace("8.5.2", version);
+            }
+            let finding = finding(&operator::read(&texts), Code::RegionUnreported);
+            let position = |words: &str| {
+                let mut steps = finding.cures[0].steps.iter();
+                steps.position(|step| step.command().contains(words)).expect(words)
+            };
+            position("cluster start") < position("cluster restart")
+        };
+        assert!(starts_first("8.5.7") && !starts_first("8.5.2"));
+    }
 }

@@ -34,16 +34,6 @@ fn the_logs_show_split_brain_without_pds_account_of_the_recovery() {
 }
 
 #[test]
-fn the_log_of_pd_or_those_of_the_stores_are_enough_to_show_split_brain() {
-    for program in ["pd", "tikv"] {
-        let mut files = files("split-brain-852", 3);
-        files.log_matches.retain(|line| line.file.starts_with(program));
-
-        assert_eq!(stores_of(&report(&files), Code::GivenUpStoreRuns), [1, 4], "{program}");
-    }
-}
-
-#[test]
 fn the_store_of_a_removed_learner_was_not_given_up() {
     let files = files("tour-replica-fix", 3);
     let given_up = files.log_matches.iter().filter_map(|line| line.demoted_store());
@@ -80,11 +70,6 @@ fn a_store_that_has_just_died_counts_again_only_after_its_return() {
         check_safety(&report(&files("just-died-852", 7)), "stop store 4").safety,
         Safety::Safe
     );
-}
-
-#[test]
-fn the_dead_learners_of_the_incident_are_found() {
-    assert_eq!(stores_of(&report(&files("tikv-18440-852", 9)), Code::DeadLearner), [9]);
 }
 
 #[test]
@@ -138,6 +123,21 @@ mod slow {
             let report = report(&files);
             assert_eq!(report.health, Health::Healthy, "{}", printed(&report));
             assert!(codes(&report.findings).contains(&"unexplained-errors"), "{recording}");
+        }
+    }
+
+    #[test]
+    fn the_dead_learners_of_the_incident_are_found() {
+        assert_eq!(stores_of(&report(&files("tikv-18440-852", 9)), Code::DeadLearner), [9]);
+    }
+
+    #[test]
+    fn the_log_of_pd_or_those_of_the_stores_are_enough_to_show_split_brain() {
+        for program in ["pd", "tikv"] {
+            let mut files = files("split-brain-852", 3);
+            files.log_matches.retain(|line| line.file.starts_with(program));
+
+            assert_eq!(stores_of(&report(&files), Code::GivenUpStoreRuns), [1, 4], "{program}");
         }
     }
 }

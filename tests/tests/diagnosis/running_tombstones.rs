@@ -111,33 +111,6 @@ fn an_old_log_without_a_stop_leaves_the_verdict_open_until_it_is_left_out() {
 }
 
 #[test]
-fn a_tombstone_that_tiup_lacks_must_not_run_even_if_pd_has_forgotten_the_recovery() {
-    let without = |folder: &str, names: &[&str]| {
-        let mut files = texts(folder);
-        files.retain(|(name, _)| !names.contains(&name.as_str()));
-        operator::read(&files)
-    };
-    let erasure = |files: &Snapshot| check_safety(&report(files), ERASE).safety;
-
-    let fresh = without("trials/tombstones-run", &["recovery.json"]);
-    assert_eq!((running(&fresh), erasure(&fresh)), (vec![2, 8], Unsafe));
-    let findings = report(&fresh).findings;
-    assert!(findings[0].cures[0].steps[0].command().contains("systemctl stop"));
-
-    let old = without("trials/tombstones-ended", &["recovery.json"]);
-    assert_eq!(erasure(&old), Unknown);
-    let problems = report(&old).problem_texts().join("\n");
-    for words in ["A removed store may still run", "Store 8 may still run"] {
-        assert!(problems.contains(words), "{problems}");
-    }
-
-    // Without TiUP's list, these may be the Tombstones of an ordinary scale-in.
-    assert!(
-        running(&without("trials/tombstones-run", &["recovery.json", "display.txt"])).is_empty()
-    );
-}
-
-#[test]
 fn a_log_that_names_none_of_several_tombstones_gets_no_cure_and_no_all_clear() {
     let mut files = split_brain(|_, line| line.contains("store is tombstone"));
     files.retain(|(name, _)| name != "recovery.json");
@@ -146,19 +119,6 @@ fn a_log_that_names_none_of_several_tombstones_gets_no_cure_and_no_all_clear() {
     assert!(running(&files).is_empty());
     assert_eq!(check_safety(&report(&files), ERASE).safety, Unknown);
     assert!(report(&files).problem_texts().concat().contains("Add the whole log"));
-}
-
-#[test]
-fn a_log_that_shows_a_stop_or_a_crash_does_not_count() {
-    for last_line in [
-        r#"[INFO] [signal_handler.rs:33] ["receive signal 15, stopping server..."]"#,
-        r#"[FATAL] [lib.rs:553] ["to_commit 9 is out of range [last_index 8]"]"#,
-    ] {
-        let mut files = split_brain(|_, _| true);
-        let (_, log) = files.iter_mut().find(|(name, _)| name.contains("10.0.1.1")).expect("saved");
-        *log += &format!("[2027/01/04 14:59:49.000 +00:00] {last_line}\n");
-        assert_eq!(running(&operator::read(&files)), [8], "{last_line}");
-    }
 }
 
 #[test]
@@ -276,4 +236,50 @@ fn the_writes_that_a_given_up_majority_acknowledges_are_lost() {
     let stopped = split.then("stop store 1,2; wait 30s");
     let after_stop = lost(&stopped);
     assert_eq!(lost(&stopped.then("wait 1m")), after_stop, "the survivors' writes are kept");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_tombstone_that_tiup_lacks_must_not_run_even_if_pd_has_forgotten_the_recovery() {
+        let without = |folder: &str, names: &[&str]| {
+            let mut files = texts(folder);
+            files.retain(|(name, _)| !names.contains(&name.as_str()));
+            operator::read(&files)
+        };
+        let erasure = |files: &Snapshot| check_safety(&report(files), ERASE).safety;
+
+        let fresh = without("trials/tombstones-run", &["recovery.json"]);
+        assert_eq!((running(&fresh), erasure(&fresh)), (vec![2, 8], Unsafe));
+        let findings = report(&fresh).findings;
+        assert!(findings[0].cures[0].steps[0].command().contains("systemctl stop"));
+
+        let old = without("trials/tombstones-ended", &["recovery.json"]);
+        assert_eq!(erasure(&old), Unknown);
+        let problems = report(&old).problem_texts().join("\n");
+        for words in ["A removed store may still run", "Store 8 may still run"] {
+            assert!(problems.contains(words), "{problems}");
+        }
+
+        // Without TiUP's list, these may be the Tombstones of an ordinary scale-in.
+        assert!(
+            running(&without("trials/tombstones-run", &["recovery.json", "display.txt"]))
+                .is_empty()
+        );
+    }
+
+    #[test]
+    fn a_log_that_shows_a_stop_or_a_crash_does_not_count() {
+        for last_line in [
+            r#"[INFO] [signal_handler.rs:33] ["receive signal 15, stopping server..."]"#,
+            r#"[FATAL] [lib.rs:553] ["to_commit 9 is out of range [last_index 8]"]"#,
+        ] {
+            let mut files = split_brain(|_, _| true);
+            let (_, log) =
+                files.iter_mut().find(|(name, _)| name.contains("10.0.1.1")).expect("saved");
+            *log += &format!("[2027/01/04 14:59:49.000 +00:00] {last_line}\n");
+            assert_eq!(running(&operator::read(&files)), [8], "{last_line}");
+        }
+    }
 }

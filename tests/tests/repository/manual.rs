@@ -135,12 +135,6 @@ fn the_manual_names_this_version() {
 }
 
 #[test]
-fn a_link_to_a_source_file_becomes_its_path() {
-    let path = "MAX_STORES <small class=\"manual-path\">(crates/sim/src/base/limits.rs)</small>";
-    assert!(on_site("docs/limits.html").contains(path));
-}
-
-#[test]
 fn chinese_pages_link_to_each_other_and_mark_what_is_english() {
     let translated = on_site("zh/docs/input-files.html");
     assert!(translated.contains("<h3 id=\"logs\">日志</h3>"));
@@ -233,4 +227,15 @@ fn the_architecture_draws_every_crate_and_names_only_files_that_exist() -> anyho
     }
     assert_none(&faults);
     Ok(())
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_link_to_a_source_file_becomes_its_path() {
+        let path =
+            "MAX_STORES <small class=\"manual-path\">(crates/sim/src/base/limits.rs)</small>";
+        assert!(on_site("docs/limits.html").contains(path));
+    }
 }

@@ -269,40 +269,6 @@ fn tickets_keep_their_fault_and_their_stores() {
     });
 }
 
-#[test]
-fn answers_keep_their_results() {
-    check_each("answers", |entry| {
-        let mut answers = find_submissions(&entry.text());
-        for file in strings(&entry.table["files"]) {
-            answers.push(Submission::from_file(file, &fixture(&entry.commit, file)));
-        }
-        let lessons = |key| entry.text_of(key).map(|text| open_handout(&text).lessons().to_vec());
-        let mut table = ResultsTable::new(match lessons("only_lesson") {
-            Some(lessons) => AcceptedLessons::Only(lessons),
-            None => AcceptedLessons::WithLibrary(lessons("course").unwrap_or_default()),
-        });
-
-        let mut rows = Vec::new();
-        for answer in &answers {
-            table.add(answer);
-            let scenario = &answer.opened.as_ref().ok().context("it does not open")?.saved.scenario;
-            let row = table.rows().last().context("it has no row")?;
-            rows.push(json!({
-                "name": row.name,
-                "id": scenario.id,
-                "variant": scenario.variant,
-                "title": row.exercise.en,
-                "result": format!("{:?}", row.result),
-                "commands": row.commands.len(),
-                "hints": row.hints,
-                "reason": row.reason.en,
-                "duplicate_of": row.duplicate_of.map_or(json!("none"), Value::from),
-            }));
-        }
-        Ok(rows.into())
-    });
-}
-
 mod slow {
     use super::*;
 
@@ -310,6 +276,42 @@ mod slow {
     fn runs_replay_to_the_state_that_they_showed() {
         check_each("replay", |entry| {
             Ok(run_facts(&replay(open_run(&entry.commit, &entry.from)?)?))
+        });
+    }
+
+    #[test]
+    fn answers_keep_their_results() {
+        check_each("answers", |entry| {
+            let mut answers = find_submissions(&entry.text());
+            for file in strings(&entry.table["files"]) {
+                answers.push(Submission::from_file(file, &fixture(&entry.commit, file)));
+            }
+            let lessons =
+                |key| entry.text_of(key).map(|text| open_handout(&text).lessons().to_vec());
+            let mut table = ResultsTable::new(match lessons("only_lesson") {
+                Some(lessons) => AcceptedLessons::Only(lessons),
+                None => AcceptedLessons::WithLibrary(lessons("course").unwrap_or_default()),
+            });
+
+            let mut rows = Vec::new();
+            for answer in &answers {
+                table.add(answer);
+                let scenario =
+                    &answer.opened.as_ref().ok().context("it does not open")?.saved.scenario;
+                let row = table.rows().last().context("it has no row")?;
+                rows.push(json!({
+                    "name": row.name,
+                    "id": scenario.id,
+                    "variant": scenario.variant,
+                    "title": row.exercise.en,
+                    "result": format!("{:?}", row.result),
+                    "commands": row.commands.len(),
+                    "hints": row.hints,
+                    "reason": row.reason.en,
+                    "duplicate_of": row.duplicate_of.map_or(json!("none"), Value::from),
+                }));
+            }
+            Ok(rows.into())
         });
     }
 }

@@ -143,33 +143,6 @@ fn more_than_300_stores_are_refused() {
 }
 
 #[test]
-fn a_refusal_at_a_limit_names_that_limit() {
-    let list =
-        |count, item: &dyn Fn(usize) -> String| (0..count).map(item).collect::<Vec<_>>().join(", ");
-    let store = |rest: String| format!("{PD}tikv_servers: [{{ host: kv, config: {{ {rest} }} }}]");
-    let long = "k".repeat(101);
-    for (file, expected) in [
-        (format!("{PD}tikv_servers: [{{ host: {long} }}]"), "at most 100 characters in a host"),
-        (store(format!("server.labels.zone: {long}")), "at most 100 characters in a host"),
-        (store(format!("{long}: {{ {long}: 1 }}")), "at most 200 characters in the full name"),
-        (store(list(33, &|n| format!("server.labels.l{n}: v"))), "at most 32 labels"),
-        (store(list(1_001, &|n| format!("log.k{n}: v"))), "at most 1000 settings"),
-        (
-            format!("{PD}tikv_servers: [{}]", list(1_001, &|n| format!("{{ host: kv{n} }}"))),
-            "`tikv_servers` has too many nodes",
-        ),
-        (three_zones(1) + &"# padding\n".repeat(420_000), "at most 4 MiB"),
-    ] {
-        let mut reader = Reader::default();
-        reader.read("t.yaml", file.as_bytes()).expect("it is in memory");
-        let snapshot = reader.finish();
-        let content = &snapshot.topology_files.alone().expect(expected).content;
-        let message = content.as_ref().expect_err(expected).text("t.yaml", Lang::En);
-        assert!(message.contains(expected), "{message}");
-    }
-}
-
-#[test]
 fn meta_yaml_may_have_no_unknown_key_either() {
     for (rest, key) in [("topolgy: {}", "topolgy"), ("topology:\n  pd: {}", "pd")] {
         let error = Topology::parse(&format!("user: tidb\ntidb_version: v8.5.2\n{rest}"));
@@ -249,4 +222,37 @@ fn the_console_names_the_line_of_a_mistake_in_a_pasted_file() {
     assert!(
         paste(&"  - host: 10.0.1.1\n".repeat(2_000)).contains("characters in a simulated file")
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_refusal_at_a_limit_names_that_limit() {
+        let list = |count, item: &dyn Fn(usize) -> String| {
+            (0..count).map(item).collect::<Vec<_>>().join(", ")
+        };
+        let store =
+            |rest: String| format!("{PD}tikv_servers: [{{ host: kv, config: {{ {rest} }} }}]");
+        let long = "k".repeat(101);
+        for (file, expected) in [
+            (format!("{PD}tikv_servers: [{{ host: {long} }}]"), "at most 100 characters in a host"),
+            (store(format!("server.labels.zone: {long}")), "at most 100 characters in a host"),
+            (store(format!("{long}: {{ {long}: 1 }}")), "at most 200 characters in the full name"),
+            (store(list(33, &|n| format!("server.labels.l{n}: v"))), "at most 32 labels"),
+            (store(list(1_001, &|n| format!("log.k{n}: v"))), "at most 1000 settings"),
+            (
+                format!("{PD}tikv_servers: [{}]", list(1_001, &|n| format!("{{ host: kv{n} }}"))),
+                "`tikv_servers` has too many nodes",
+            ),
+            (three_zones(1) + &"# padding\n".repeat(420_000), "at most 4 MiB"),
+        ] {
+            let mut reader = Reader::default();
+            reader.read("t.yaml", file.as_bytes()).expect("it is in memory");
+            let snapshot = reader.finish();
+            let content = &snapshot.topology_files.alone().expect(expected).content;
+            let message = content.as_ref().expect_err(expected).text("t.yaml", Lang::En);
+            assert!(message.contains(expected), "{message}");
+        }
+    }
 }

@@ -208,11 +208,6 @@ fn call_facts(entry: &ManifestEntry) -> Result<Value> {
 }
 
 #[test]
-fn saved_files_give_the_answers_of_their_manifests() {
-    check_each("call", call_facts);
-}
-
-#[test]
 fn notices_go_to_standard_error_once() -> Result<()> {
     let link = include_str!("../../../../tests/inputs/ends-differently.link").trim();
     let differs = "Cluster A, exercise solved: was yes, now no.";
@@ -302,5 +297,10 @@ mod slow {
                 run_command_list(&folder, &entry.text())
             }
         });
+    }
+
+    #[test]
+    fn saved_files_give_the_answers_of_their_manifests() {
+        check_each("call", call_facts);
     }
 }

@@ -475,23 +475,6 @@ fn a_task_without_a_picture_begins_with_an_empty_console() {
 }
 
 #[test]
-fn each_drill_opens_with_something_from_its_cluster() {
-    let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
-    let mut quiet = Vec::new();
-    for (kind, seed) in std::collections::BTreeMap::from_iter(kinds) {
-        let model = opened(&DrillKey::Ticket(seed).to_query(), "");
-        let opening = &model.choices.classroom.drill().expect("it is a drill").symptoms;
-        let pasted = opening.ticket_query.as_ref().map_or("", |(_, answer)| answer);
-        if opening.alerts.is_empty() && !pasted.starts_with("ERROR") {
-            assert!(!pasted.is_empty(), "{kind}");
-            quiet.push(kind.trim_start_matches("drill-"));
-        }
-    }
-    // No alert rule of TiDB's documentation notices these, so their tickets quote a tool.
-    assert_eq!(quiet, ["leaders-evicted", "scheduling-off", "tiflash-count", "too-few-stores"]);
-}
-
-#[test]
 fn a_solution_that_was_seen_stays_assisted_on_a_new_page() {
     let number = DrillKey::Ticket(5);
     let mut first = opened(&number.to_query(), "");
@@ -697,5 +680,22 @@ mod slow {
             count += 1;
         }
         assert!(count >= 19, "{count}");
+    }
+
+    #[test]
+    fn each_drill_opens_with_something_from_its_cluster() {
+        let kinds = (0..60).map(|seed| (DrillKey::Ticket(seed).scenario_id(), seed));
+        let mut quiet = Vec::new();
+        for (kind, seed) in std::collections::BTreeMap::from_iter(kinds) {
+            let model = opened(&DrillKey::Ticket(seed).to_query(), "");
+            let opening = &model.choices.classroom.drill().expect("it is a drill").symptoms;
+            let pasted = opening.ticket_query.as_ref().map_or("", |(_, answer)| answer);
+            if opening.alerts.is_empty() && !pasted.starts_with("ERROR") {
+                assert!(!pasted.is_empty(), "{kind}");
+                quiet.push(kind.trim_start_matches("drill-"));
+            }
+        }
+        // No alert rule of TiDB's documentation notices these, so their tickets quote a tool.
+        assert_eq!(quiet, ["leaders-evicted", "scheduling-off", "tiflash-count", "too-few-stores"]);
     }
 }

@@ -66,73 +66,6 @@ fn open_each_run(tab: &mut Tab) -> Value {
     facts
 }
 
-#[test]
-fn stored_runs_open() {
-    check_each("stored_runs", |entry| {
-        let mut tab = Tab::new(&MemoryArea::from_json(&entry.text()));
-        assert_eq!(tab.model.choices.saving.unreadable, None);
-        let listed = tab.model.runs.other_scenarios().concat().len();
-
-        let mut facts = open_each_run(&mut tab);
-        facts["listed"] = json!(listed);
-        facts
-    });
-}
-
-#[test]
-fn a_download_opens_with_its_first_run_and_adds_the_others() {
-    check_each("download", |entry| {
-        let (runs, unreadable) = journal::read(&entry.text());
-        assert!(unreadable.is_empty());
-        let mut tab = Tab::new(&MemoryArea::default());
-        tab.paste(&entry.text());
-        let first = screen_facts(&tab.model);
-
-        let mut facts = open_each_run(&mut tab);
-        facts["first"] = first;
-        facts["in_file"] = runs
-            .iter()
-            .map(|run| json!({ "id": run.scenario.id, "inputs": run.record.inputs.len() }))
-            .collect();
-        facts
-    });
-}
-
-#[test]
-fn pasted_runs_open_inside_or_outside_their_exercise() {
-    // One tab opens them all, so that a run which inherits the previous one's exercise fails.
-    let mut tab = Tab::new(&MemoryArea::default());
-    check_each("pasted_run", |entry| {
-        tab.paste(&entry.text());
-        screen_facts(&tab.model)
-    });
-}
-
-#[test]
-fn a_changed_lesson_continues_its_run_or_offers_the_earlier_one() {
-    check_each("lesson_visit", |entry| {
-        let shared = MemoryArea::from_json(&entry.text());
-        let runs = Tab::new(&shared).download();
-        let mut model = opened("", "").with_restored_runs(&runs, PreviousExit::TabClosed);
-        model.choices.classroom.read_student(&shared);
-        visit(&mut model, entry.get("address").expect("it has an `address`"), "");
-        replay(&mut model);
-
-        let link = model.choices.classroom.earlier_version_link.as_ref();
-        let earlier = link.map(|link| scenario::SavedRun::from_link(link).expect("it opens"));
-        let revision = scenario::revision::current(&model.runs.run().scenario().id);
-        let mut facts = screen_facts(&model);
-        if let Some(link) = link {
-            let mut lab = Tab::new(&MemoryArea::default());
-            lab.paste(&format!("https://example.org/lab/#{link}"));
-            facts["earlier_attempt"] = screen_facts(&lab.model)["attempt"].clone();
-        }
-        facts["earlier_run"] = json!(earlier.map_or("none".to_owned(), |saved| saved.scenario.id));
-        facts["is_revised"] = json!(revision > scenario::revision::DEFAULT_REVISION);
-        facts
-    });
-}
-
 /// Opens a link for a class, enters the name that it asks for, and names the page that follows.
 fn page_of_class_link(link: &str) -> String {
     let request = link.strip_prefix("https://example.org/course/").expect("it is of the course");
@@ -160,50 +93,10 @@ fn page_of_class_link(link: &str) -> String {
     }
 }
 
-#[test]
-fn class_links_ask_for_a_name_and_then_open_their_page() {
-    check_each("class_link", |entry| entry.text().lines().map(page_of_class_link).collect());
-}
-
 /// A tab with the own course that a link holds.
 fn open_own_course(shared: &MemoryArea, link: &str) -> CourseTab {
     let address = link.trim().strip_prefix("https://example.org/course/");
     CourseTab::new(shared, address.expect("it is of the course"))
-}
-
-#[test]
-fn progress_opens_from_storage_and_from_its_file() {
-    check_each("learner", |entry| {
-        let is_storage = entry.from.ends_with(".json");
-        let shared =
-            if is_storage { MemoryArea::from_json(&entry.text()) } else { MemoryArea::default() };
-        let mut tab = match entry.text_of("course") {
-            Some(link) => open_own_course(&shared, &link),
-            None => CourseTab::new(&shared, ""),
-        };
-        if let Some(name) = entry.get("name") {
-            tab.sign_in(name);
-        }
-        if !is_storage {
-            tab.send(ProgressMsg::Load(Ok(entry.text())));
-        }
-
-        let room = &tab.model.choices.classroom;
-        let progress = room.students.progress();
-        let lessons = room.parts.iter().flat_map(|part| &part.lessons);
-        let with_status = |status| {
-            let ids = lessons.clone().map(|lesson| lesson.id.as_str());
-            ids.filter(|id| progress.lesson(id).status == status).collect::<Value>()
-        };
-        let drills = progress.drills().map(|(key, status)| format!("{key}: {status:?}"));
-        json!({
-            "name": room.students.name(),
-            "lessons": lessons.clone().count(),
-            "solved": with_status(ProgressStatus::Solved),
-            "begun": with_status(ProgressStatus::Begun),
-            "drills": drills.collect::<Value>(),
-        })
-    });
 }
 
 /// The keys that a SCORM package has stored below `prefix`, as its page sees them.
@@ -280,28 +173,6 @@ fn csv_results(csv: &str) -> Vec<Vec<&str>> {
 fn trainer_csv(tab: &CourseTab) -> String {
     let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
     table.to_csv(view::Lang::En, "")
-}
-
-#[test]
-fn the_trainer_judges_stored_and_pasted_answers() {
-    check_each("trainer", |entry| {
-        let tab = open_trainer(entry);
-        let csv = trainer_csv(&tab);
-        if let Some(saved) = entry.text_of("saved_table") {
-            assert_eq!(csv_results(&csv), csv_results(&saved));
-        }
-
-        let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
-        let rows = table.rows().iter().zip(csv_results(&csv)).map(|(row, cells)| {
-            json!({
-                "result": format!("{:?}", row.result),
-                "reason": row.reason.en,
-                "duplicate_of": row.duplicate_of,
-                "csv": cells.join(","),
-            })
-        });
-        rows.collect()
-    });
 }
 
 #[test]
@@ -401,5 +272,138 @@ mod slow {
                 model.state().is_solved_and_settled(&attempt)
             });
         }
+    }
+
+    #[test]
+    fn stored_runs_open() {
+        check_each("stored_runs", |entry| {
+            let mut tab = Tab::new(&MemoryArea::from_json(&entry.text()));
+            assert_eq!(tab.model.choices.saving.unreadable, None);
+            let listed = tab.model.runs.other_scenarios().concat().len();
+
+            let mut facts = open_each_run(&mut tab);
+            facts["listed"] = json!(listed);
+            facts
+        });
+    }
+
+    #[test]
+    fn pasted_runs_open_inside_or_outside_their_exercise() {
+        // One tab opens them all, so that a run which inherits the previous one's exercise fails.
+        let mut tab = Tab::new(&MemoryArea::default());
+        check_each("pasted_run", |entry| {
+            tab.paste(&entry.text());
+            screen_facts(&tab.model)
+        });
+    }
+
+    #[test]
+    fn the_trainer_judges_stored_and_pasted_answers() {
+        check_each("trainer", |entry| {
+            let tab = open_trainer(entry);
+            let csv = trainer_csv(&tab);
+            if let Some(saved) = entry.text_of("saved_table") {
+                assert_eq!(csv_results(&csv), csv_results(&saved));
+            }
+
+            let table = tab.trainer().answers.table.as_ref().expect("the answers are checked");
+            let rows = table.rows().iter().zip(csv_results(&csv)).map(|(row, cells)| {
+                json!({
+                    "result": format!("{:?}", row.result),
+                    "reason": row.reason.en,
+                    "duplicate_of": row.duplicate_of,
+                    "csv": cells.join(","),
+                })
+            });
+            rows.collect()
+        });
+    }
+
+    #[test]
+    fn class_links_ask_for_a_name_and_then_open_their_page() {
+        check_each("class_link", |entry| entry.text().lines().map(page_of_class_link).collect());
+    }
+
+    #[test]
+    fn a_download_opens_with_its_first_run_and_adds_the_others() {
+        check_each("download", |entry| {
+            let (runs, unreadable) = journal::read(&entry.text());
+            assert!(unreadable.is_empty());
+            let mut tab = Tab::new(&MemoryArea::default());
+            tab.paste(&entry.text());
+            let first = screen_facts(&tab.model);
+
+            let mut facts = open_each_run(&mut tab);
+            facts["first"] = first;
+            facts["in_file"] = runs
+                .iter()
+                .map(|run| json!({ "id": run.scenario.id, "inputs": run.record.inputs.len() }))
+                .collect();
+            facts
+        });
+    }
+
+    #[test]
+    fn a_changed_lesson_continues_its_run_or_offers_the_earlier_one() {
+        check_each("lesson_visit", |entry| {
+            let shared = MemoryArea::from_json(&entry.text());
+            let runs = Tab::new(&shared).download();
+            let mut model = opened("", "").with_restored_runs(&runs, PreviousExit::TabClosed);
+            model.choices.classroom.read_student(&shared);
+            visit(&mut model, entry.get("address").expect("it has an `address`"), "");
+            replay(&mut model);
+
+            let link = model.choices.classroom.earlier_version_link.as_ref();
+            let earlier = link.map(|link| scenario::SavedRun::from_link(link).expect("it opens"));
+            let revision = scenario::revision::current(&model.runs.run().scenario().id);
+            let mut facts = screen_facts(&model);
+            if let Some(link) = link {
+                let mut lab = Tab::new(&MemoryArea::default());
+                lab.paste(&format!("https://example.org/lab/#{link}"));
+                facts["earlier_attempt"] = screen_facts(&lab.model)["attempt"].clone();
+            }
+            facts["earlier_run"] =
+                json!(earlier.map_or("none".to_owned(), |saved| saved.scenario.id));
+            facts["is_revised"] = json!(revision > scenario::revision::DEFAULT_REVISION);
+            facts
+        });
+    }
+
+    #[test]
+    fn progress_opens_from_storage_and_from_its_file() {
+        check_each("learner", |entry| {
+            let is_storage = entry.from.ends_with(".json");
+            let shared = if is_storage {
+                MemoryArea::from_json(&entry.text())
+            } else {
+                MemoryArea::default()
+            };
+            let mut tab = match entry.text_of("course") {
+                Some(link) => open_own_course(&shared, &link),
+                None => CourseTab::new(&shared, ""),
+            };
+            if let Some(name) = entry.get("name") {
+                tab.sign_in(name);
+            }
+            if !is_storage {
+                tab.send(ProgressMsg::Load(Ok(entry.text())));
+            }
+
+            let room = &tab.model.choices.classroom;
+            let progress = room.students.progress();
+            let lessons = room.parts.iter().flat_map(|part| &part.lessons);
+            let with_status = |status| {
+                let ids = lessons.clone().map(|lesson| lesson.id.as_str());
+                ids.filter(|id| progress.lesson(id).status == status).collect::<Value>()
+            };
+            let drills = progress.drills().map(|(key, status)| format!("{key}: {status:?}"));
+            json!({
+                "name": room.students.name(),
+                "lessons": lessons.clone().count(),
+                "solved": with_status(ProgressStatus::Solved),
+                "begun": with_status(ProgressStatus::Begun),
+                "drills": drills.collect::<Value>(),
+            })
+        });
     }
 }

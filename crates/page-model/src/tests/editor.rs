@@ -169,37 +169,6 @@ fn acting_inserts_a_step_and_a_change_of_distance_becomes_its_view() {
 }
 
 #[test]
-fn every_edit_is_undone_and_redone() {
-    let mut tab = editor_for(&playground_run(OUTAGE));
-    let edits: [Msg; 10] = [
-        EditorMsg::SetField(DraftField::Wait(1), "5s".into()).into(),
-        Edit::MoveDown.into(),
-        Edit::MoveUp.into(),
-        ViewMsg::KeyRanges.into(),
-        Edit::InsertStep(vec!["stop store 5".into()]).into(),
-        Edit::JoinWithPrevious.into(),
-        Edit::Delete.into(),
-        Edit::AddTask.into(),
-        Edit::ToggleVariants.into(),
-        EditorMsg::Input("scenario broken".into()).into(),
-    ];
-    let mut texts = Vec::new();
-    for edit in edits {
-        texts.push(tab.editor().text.clone());
-        tab.send(edit.clone());
-        assert_ne!(texts.last(), Some(&tab.editor().text), "{edit:?}");
-    }
-
-    for text in texts.iter().rev() {
-        tab.send(Msg::Branch(BranchMsg::Undo));
-        assert_eq!(&tab.editor().text, text);
-    }
-    assert!(!tab.model.state().can_undo());
-    tab.send(Msg::Branch(BranchMsg::Redo));
-    assert_eq!(tab.editor().text, texts[1]);
-}
-
-#[test]
 fn a_task_makes_a_lesson_that_passes_the_check_also_with_other_store_ids() {
     let mut tab = editor_for(&playground_run(OUTAGE));
     tab.send(Edit::AddTask);
@@ -384,5 +353,40 @@ fn the_embeds_picture_is_the_storys_opening_whichever_step_is_selected() {
     assert_eq!(first, second);
     for poster in first {
         assert!(poster.contains(">Our outage<") && poster.contains(">Two of three<"), "{poster}");
+    }
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn every_edit_is_undone_and_redone() {
+        let mut tab = editor_for(&playground_run(OUTAGE));
+        let edits: [Msg; 10] = [
+            EditorMsg::SetField(DraftField::Wait(1), "5s".into()).into(),
+            Edit::MoveDown.into(),
+            Edit::MoveUp.into(),
+            ViewMsg::KeyRanges.into(),
+            Edit::InsertStep(vec!["stop store 5".into()]).into(),
+            Edit::JoinWithPrevious.into(),
+            Edit::Delete.into(),
+            Edit::AddTask.into(),
+            Edit::ToggleVariants.into(),
+            EditorMsg::Input("scenario broken".into()).into(),
+        ];
+        let mut texts = Vec::new();
+        for edit in edits {
+            texts.push(tab.editor().text.clone());
+            tab.send(edit.clone());
+            assert_ne!(texts.last(), Some(&tab.editor().text), "{edit:?}");
+        }
+
+        for text in texts.iter().rev() {
+            tab.send(Msg::Branch(BranchMsg::Undo));
+            assert_eq!(&tab.editor().text, text);
+        }
+        assert!(!tab.model.state().can_undo());
+        tab.send(Msg::Branch(BranchMsg::Redo));
+        assert_eq!(tab.editor().text, texts[1]);
     }
 }

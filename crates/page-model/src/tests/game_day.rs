@@ -49,22 +49,6 @@ fn the_task_takes_only_real_commands_and_advises_only_after_a_hint() {
     assert!(opened("?lesson=convergence", "").state().may_show_advice());
 }
 
-#[test]
-fn the_debrief_of_a_solved_task_rates_each_command_and_replays_the_run() {
-    let mut model = at_task();
-    type_line(&mut model, "pd-ctl store limit all 15");
-    solve(&mut model);
-    assert!(model.choices.classroom.debrief().is_none(), "it waits until it is asked for");
-
-    send(&mut model, DebriefMsg::Open.into());
-
-    assert!(model.runs.playback.cursor.is_some() && model.runs.playback.clock.is_playing());
-    let mut expected = vec![CommandRating::Needless];
-    expected.extend([CommandRating::Useful; 6]);
-    assert_eq!(ratings(&mut model), expected);
-    assert_eq!(status(&model), ProgressStatus::Solved);
-}
-
 /// A task that is lost, because the student has given up store 5 along with the lost ones.
 fn with_all_silent_stores_given_up() -> Model {
     let mut model = at_task();
@@ -145,4 +129,24 @@ fn hand_in_gives_the_judged_run_whatever_is_tried_during_the_replay() {
     let mut reloaded = load_course(&mut model, QUERY);
     assert!(reloaded.choices.classroom.debrief().is_some_and(|state| state.result.is_passed()));
     assert_eq!(handed_in(&mut reloaded).saved.record, judged);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_debrief_of_a_solved_task_rates_each_command_and_replays_the_run() {
+        let mut model = at_task();
+        type_line(&mut model, "pd-ctl store limit all 15");
+        solve(&mut model);
+        assert!(model.choices.classroom.debrief().is_none(), "it waits until it is asked for");
+
+        send(&mut model, DebriefMsg::Open.into());
+
+        assert!(model.runs.playback.cursor.is_some() && model.runs.playback.clock.is_playing());
+        let mut expected = vec![CommandRating::Needless];
+        expected.extend([CommandRating::Useful; 6]);
+        assert_eq!(ratings(&mut model), expected);
+        assert_eq!(status(&model), ProgressStatus::Solved);
+    }
 }

@@ -86,34 +86,6 @@ fn three_clicks_show_each_stage_and_the_bug_within_a_minute() {
 }
 
 #[test]
-fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
-    let mut model = playground();
-    let mut before = Vec::new();
-    while before.is_empty()
-        || model.runs.frame.clusters.iter().any(|view| !view.findings.faults.is_empty())
-    {
-        before.push(model.runs.run().record().inputs.len());
-        follow(&mut model);
-        assert!(
-            model.choices.overlays.menu.is_none() && before.len() <= 7,
-            "{:?}",
-            model.choices.overlays.menu
-        );
-    }
-    assert_eq!(model.runs.on_screen().actions().list.len(), 5);
-    assert_eq!(
-        model.shown.narration().sentence,
-        "Every Region has all its replicas, and the cluster is healthy."
-    );
-    for inputs in before.into_iter().rev() {
-        send(&mut model, Msg::Branch(BranchMsg::Undo));
-        replay(&mut model);
-        assert_eq!(model.runs.run().record().inputs.len(), inputs);
-    }
-    assert!(!model.state().can_undo() && model.shown.narration().headline.contains("simulated"));
-}
-
-#[test]
 fn a_frame_that_overtakes_the_inputs_of_a_click_does_not_skip_its_wait() {
     let mut model = playground();
     type_line(&mut model, "stop store 1,2");
@@ -226,4 +198,38 @@ fn a_zone_lists_its_stores_and_an_embed_limits_the_switches() {
         !model.state().can_undo()
             && model.choices.overlays.menu.is_some_and(|menu| menu.items.is_empty())
     );
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn each_suggestion_is_one_undo_and_the_warm_up_is_none() {
+        let mut model = playground();
+        let mut before = Vec::new();
+        while before.is_empty()
+            || model.runs.frame.clusters.iter().any(|view| !view.findings.faults.is_empty())
+        {
+            before.push(model.runs.run().record().inputs.len());
+            follow(&mut model);
+            assert!(
+                model.choices.overlays.menu.is_none() && before.len() <= 7,
+                "{:?}",
+                model.choices.overlays.menu
+            );
+        }
+        assert_eq!(model.runs.on_screen().actions().list.len(), 5);
+        assert_eq!(
+            model.shown.narration().sentence,
+            "Every Region has all its replicas, and the cluster is healthy."
+        );
+        for inputs in before.into_iter().rev() {
+            send(&mut model, Msg::Branch(BranchMsg::Undo));
+            replay(&mut model);
+            assert_eq!(model.runs.run().record().inputs.len(), inputs);
+        }
+        assert!(
+            !model.state().can_undo() && model.shown.narration().headline.contains("simulated")
+        );
+    }
 }

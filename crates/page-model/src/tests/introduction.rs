@@ -85,29 +85,6 @@ fn texts_of_step(story: &Story, index: usize) -> Vec<String> {
 }
 
 #[test]
-fn no_step_shows_or_uses_a_term_before_the_step_that_introduces_it() {
-    let story = Story::from_scenario(&introduction());
-    assert_eq!(story.steps.len(), 10);
-
-    let mut faults = Vec::new();
-    for number in 1..=story.steps.len() {
-        let texts = texts_of_step(&story, number - 1);
-        let later = TERMS.iter().filter(|(first_step, _)| *first_step > number);
-        for term in later.flat_map(|(_, words)| words.split(' ')) {
-            let early = texts.iter().filter(|text| uses(text, term));
-            faults.extend(early.map(|text| format!("step {number}: “{term}” in “{text}”")));
-        }
-    }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-
-    for (number, words) in TERMS.iter().filter(|(number, _)| *number <= story.steps.len()) {
-        let said =
-            Lang::ALL.map(|lang| words_of_step(&story, number - 1, lang).join(" ")).join(" ");
-        assert!(words.split(' ').any(|word| uses(&said, word)), "step {number} lacks {words}");
-    }
-}
-
-#[test]
 fn the_numbers_in_its_sentences_are_those_of_its_run() {
     let scenario = introduction();
     let story = Story::from_scenario(&scenario);
@@ -174,18 +151,6 @@ fn each_step_ends_with_the_copies_that_its_words_tell_of() {
 }
 
 #[test]
-fn no_step_plays_for_more_than_eight_seconds() {
-    let story = Story::from_scenario(&introduction());
-
-    let durations: Vec<f64> = (0..story.steps.len())
-        .map(|index| lines_until_ready(&mut playing_step(&story, index)))
-        .map(|lines| lines.iter().map(|line| line.duration_ms).sum())
-        .collect();
-
-    assert!(durations.iter().all(|ms| (500.0..=8_000.0).contains(ms)), "{durations:?}");
-}
-
-#[test]
 fn it_has_at_most_300_english_words_before_its_ending() {
     let story = Story::from_scenario(&introduction());
 
@@ -204,4 +169,43 @@ fn an_authors_story_with_its_id_is_an_ordinary_story() {
 
     assert!(introduction().is_introduction() && !own.is_introduction());
     assert!(Story::from_scenario(&own).is_runbook());
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn no_step_shows_or_uses_a_term_before_the_step_that_introduces_it() {
+        let story = Story::from_scenario(&introduction());
+        assert_eq!(story.steps.len(), 10);
+
+        let mut faults = Vec::new();
+        for number in 1..=story.steps.len() {
+            let texts = texts_of_step(&story, number - 1);
+            let later = TERMS.iter().filter(|(first_step, _)| *first_step > number);
+            for term in later.flat_map(|(_, words)| words.split(' ')) {
+                let early = texts.iter().filter(|text| uses(text, term));
+                faults.extend(early.map(|text| format!("step {number}: “{term}” in “{text}”")));
+            }
+        }
+        assert!(faults.is_empty(), "{}", faults.join("\n"));
+
+        for (number, words) in TERMS.iter().filter(|(number, _)| *number <= story.steps.len()) {
+            let said =
+                Lang::ALL.map(|lang| words_of_step(&story, number - 1, lang).join(" ")).join(" ");
+            assert!(words.split(' ').any(|word| uses(&said, word)), "step {number} lacks {words}");
+        }
+    }
+
+    #[test]
+    fn no_step_plays_for_more_than_eight_seconds() {
+        let story = Story::from_scenario(&introduction());
+
+        let durations: Vec<f64> = (0..story.steps.len())
+            .map(|index| lines_until_ready(&mut playing_step(&story, index)))
+            .map(|lines| lines.iter().map(|line| line.duration_ms).sum())
+            .collect();
+
+        assert!(durations.iter().all(|ms| (500.0..=8_000.0).contains(ms)), "{durations:?}");
+    }
 }

@@ -56,24 +56,6 @@ fn giving_up_right_after_the_repair_passes_for_the_student_and_the_trainer() {
 }
 
 #[test]
-fn a_failed_attempt_stays_failed_if_the_cluster_recovers_behind_its_debrief() {
-    let mut keys = (0..).map(DrillKey::Ticket);
-    let key = keys.find(|key| key.scenario_id() == "drill-still-copying").expect("one has it");
-    let mut tab = signed_in(&key.to_query());
-    tab.send(DrillMsg::NameCause(key.scenario_id()));
-    tab.send(DebriefMsg::Open);
-    assert!(!is_passed(&tab));
-
-    let session = &mut tab.model.runs.current;
-    let later = session.run().now().after(30 * 60_000);
-    while session.work_slice(later, PlayMode::Freely) {}
-    assert_eq!(course::failure_reason(session.run()), None, "waiting is the repair");
-    tab.send(DebriefMsg::Open);
-
-    assert_eq!(hand_in_all(&mut tab.at(""), Vec::new()).grade(), Some(AnswerGrade::NotSolved));
-}
-
-#[test]
 fn hand_in_all_adds_to_the_progress_a_task_that_was_left_before_its_goals_had_held() {
     let mut tab = signed_in("?lesson=majority");
     tab.send(LessonMsg::ToTask);
@@ -122,4 +104,26 @@ fn a_loaded_progress_continues_a_lesson_at_its_step() {
 
     lesson(&mut tab.model, LessonMsg::Restart);
     assert!(matches!(tab.model.state().lesson_stage(), Some(LessonStage::Before(0..=1))));
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_failed_attempt_stays_failed_if_the_cluster_recovers_behind_its_debrief() {
+        let mut keys = (0..).map(DrillKey::Ticket);
+        let key = keys.find(|key| key.scenario_id() == "drill-still-copying").expect("one has it");
+        let mut tab = signed_in(&key.to_query());
+        tab.send(DrillMsg::NameCause(key.scenario_id()));
+        tab.send(DebriefMsg::Open);
+        assert!(!is_passed(&tab));
+
+        let session = &mut tab.model.runs.current;
+        let later = session.run().now().after(30 * 60_000);
+        while session.work_slice(later, PlayMode::Freely) {}
+        assert_eq!(course::failure_reason(session.run()), None, "waiting is the repair");
+        tab.send(DebriefMsg::Open);
+
+        assert_eq!(hand_in_all(&mut tab.at(""), Vec::new()).grade(), Some(AnswerGrade::NotSolved));
+    }
 }

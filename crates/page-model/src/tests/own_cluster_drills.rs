@@ -84,18 +84,6 @@ fn a_reload_continues_the_dealt_drill_and_the_next_has_another_cause() {
 }
 
 #[test]
-fn no_cause_comes_again_before_the_others() {
-    let mut tab = tab_paged_on(CLUSTER);
-    let mut causes = SortedSet::new();
-    // Five drills fit this cluster.
-    for _ in 0..5 {
-        assert!(causes.insert(drill(&tab).drill.scenario.id.clone()), "{causes:?}");
-        tab.send(DebriefMsg::Open);
-        tab = tab.at(drill(&tab).next_href.as_ref().expect("the cluster fits into a link"));
-    }
-}
-
-#[test]
 fn a_cluster_that_no_drill_fits_gets_all_reasons() {
     let tab = tab_paged_on(&format!("{CLUSTER}max-replicas 1\n"));
     let Some(CoursePage::Dealing(dealing)) = &tab.model.choices.classroom.page else {
@@ -131,4 +119,20 @@ fn a_passed_drill_is_recorded_and_shows_its_cluster() {
 
     assert!(!tab.model.state().activity().hides_cluster());
     assert_eq!(tab.model.choices.classroom.recorded_status(), course::ProgressStatus::Solved);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn no_cause_comes_again_before_the_others() {
+        let mut tab = tab_paged_on(CLUSTER);
+        let mut causes = SortedSet::new();
+        // Five drills fit this cluster.
+        for _ in 0..5 {
+            assert!(causes.insert(drill(&tab).drill.scenario.id.clone()), "{causes:?}");
+            tab.send(DebriefMsg::Open);
+            tab = tab.at(drill(&tab).next_href.as_ref().expect("the cluster fits into a link"));
+        }
+    }
 }

@@ -152,44 +152,6 @@ fn a_file_without_a_named_cluster_adds_no_drills() {
     }
 }
 
-#[test]
-fn a_student_is_dealt_the_causes_that_are_not_passed_and_the_trainer_sees_them() {
-    let mut ann = first_drill_of("Ann");
-    let failed = dealt(&ann);
-    assert_eq!(dealt(&ann.at(&drills_address())), failed, "leaving deals nothing new");
-    give_up(&mut ann);
-    assert_eq!(dealt(&ann.reloaded()), failed, "a reload stays with the finished drill");
-
-    let mut ann = next_drill(&ann);
-    assert_ne!(dealt(&ann).id, failed.id);
-    pass(&mut ann);
-
-    let mut ann = next_drill(&ann);
-    assert_eq!(dealt(&ann).id, failed.id);
-    assert_ne!(dealt(&ann).variant, failed.variant);
-    pass(&mut ann);
-    let debrief = &ann.model.choices.classroom.debrief().expect("it is open").result;
-    let score = debrief.student_score;
-
-    let mut bob = first_drill_of("Bob");
-    give_up(&mut bob);
-
-    let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    trainer.send(TrainerMsg::OpenHandout(Ok(course_file())));
-    trainer.send(TrainerMsg::SetPastedAnswers(hand_in_all(&ann) + &hand_in_all(&bob)));
-    trainer.send(TrainerMsg::Check(ReplayBudget::Usual));
-
-    let scores = trainer.trainer().scores.as_ref().expect("the answers are checked");
-    let column = |scenario: &Scenario| usize::from(scenario.id == CAUSES[1]);
-    let [anns, bobs] = [0, 1].map(|row| &scores.readiness.students[row].results);
-    let CauseResult::Later(times) = anns[column(&failed)] else { panic!("{anns:?}") };
-    assert_eq!((Some(times.repair_ms), times.downtime_ms), (score.elapsed_ms, score.downtime_ms));
-    assert!(matches!(anns[1 - column(&failed)], CauseResult::FirstAttempt(_)), "{anns:?}");
-    assert_eq!(bobs[column(&dealt(&bob))], CauseResult::NotPassed);
-    assert_eq!(bobs[1 - column(&dealt(&bob))], CauseResult::NotTried);
-    assert_eq!(scores.students[0].score.percent(), 50);
-}
-
 /// A drill has another number than its round's if the causes have failed their trials with that.
 #[test]
 fn finishing_a_drill_ends_its_round_whatever_its_number() {
@@ -235,4 +197,49 @@ fn a_platform_scores_each_cause_and_another_browser_is_dealt_the_next() {
     assert_eq!(elsewhere.students.progress(), progress);
     let entry = &course().to_part().lessons[0];
     assert_eq!(progress.entry_status(entry), ProgressStatus::Begun);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_student_is_dealt_the_causes_that_are_not_passed_and_the_trainer_sees_them() {
+        let mut ann = first_drill_of("Ann");
+        let failed = dealt(&ann);
+        assert_eq!(dealt(&ann.at(&drills_address())), failed, "leaving deals nothing new");
+        give_up(&mut ann);
+        assert_eq!(dealt(&ann.reloaded()), failed, "a reload stays with the finished drill");
+
+        let mut ann = next_drill(&ann);
+        assert_ne!(dealt(&ann).id, failed.id);
+        pass(&mut ann);
+
+        let mut ann = next_drill(&ann);
+        assert_eq!(dealt(&ann).id, failed.id);
+        assert_ne!(dealt(&ann).variant, failed.variant);
+        pass(&mut ann);
+        let debrief = &ann.model.choices.classroom.debrief().expect("it is open").result;
+        let score = debrief.student_score;
+
+        let mut bob = first_drill_of("Bob");
+        give_up(&mut bob);
+
+        let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+        trainer.send(TrainerMsg::OpenHandout(Ok(course_file())));
+        trainer.send(TrainerMsg::SetPastedAnswers(hand_in_all(&ann) + &hand_in_all(&bob)));
+        trainer.send(TrainerMsg::Check(ReplayBudget::Usual));
+
+        let scores = trainer.trainer().scores.as_ref().expect("the answers are checked");
+        let column = |scenario: &Scenario| usize::from(scenario.id == CAUSES[1]);
+        let [anns, bobs] = [0, 1].map(|row| &scores.readiness.students[row].results);
+        let CauseResult::Later(times) = anns[column(&failed)] else { panic!("{anns:?}") };
+        assert_eq!(
+            (Some(times.repair_ms), times.downtime_ms),
+            (score.elapsed_ms, score.downtime_ms)
+        );
+        assert!(matches!(anns[1 - column(&failed)], CauseResult::FirstAttempt(_)), "{anns:?}");
+        assert_eq!(bobs[column(&dealt(&bob))], CauseResult::NotPassed);
+        assert_eq!(bobs[1 - column(&dealt(&bob))], CauseResult::NotTried);
+        assert_eq!(scores.students[0].score.percent(), 50);
+    }
 }

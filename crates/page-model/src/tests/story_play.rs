@@ -121,30 +121,6 @@ fn each_line_of_a_step_is_true_of_the_picture_and_stays_long_enough_to_be_read()
 }
 
 #[test]
-fn a_wait_says_what_the_cluster_in_the_picture_is_doing() {
-    let (mut model, story) = playing("tikv-18440", 4);
-
-    let lines = lines_until_ready(&mut model);
-
-    let texts: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
-    assert!(texts.len() <= 12, "{texts:#?}");
-    for (words, stage) in [
-        ("destroys the TiFlash learners", RecoveryStage::TombstoneTiFlashLearner),
-        ("forces a surviving replica", RecoveryStage::ForceLeader),
-        ("turns the failed voters into learners", RecoveryStage::DemoteFailedVoter),
-    ] {
-        let line = lines.iter().find(|line| line.text.contains(words));
-        let line = line.unwrap_or_else(|| panic!("no “{words}” in {texts:#?}"));
-        assert!(line.pictures.len() as f64 * FRAME_MS >= 1_400.0, "{words}");
-        for picture in &line.pictures {
-            assert_eq!(picture.panels[0].pd_activity, Some(PdActivity::Recovery(stage)), "{words}");
-        }
-    }
-    let played = model.runs.run().clusters()[0].cluster.fingerprint();
-    assert_eq!(played, story.steps[4].panels[0].view.fingerprint);
-}
-
-#[test]
 fn a_wait_tells_only_shared_work_and_no_remark_is_red_before_the_result() {
     let (mut model, _) = playing("pd-6107", 2);
 
@@ -377,5 +353,33 @@ mod slow {
                 assert_plays_in_time(&story, step);
             }
         }
+    }
+
+    #[test]
+    fn a_wait_says_what_the_cluster_in_the_picture_is_doing() {
+        let (mut model, story) = playing("tikv-18440", 4);
+
+        let lines = lines_until_ready(&mut model);
+
+        let texts: Vec<&str> = lines.iter().map(|line| line.text.as_str()).collect();
+        assert!(texts.len() <= 12, "{texts:#?}");
+        for (words, stage) in [
+            ("destroys the TiFlash learners", RecoveryStage::TombstoneTiFlashLearner),
+            ("forces a surviving replica", RecoveryStage::ForceLeader),
+            ("turns the failed voters into learners", RecoveryStage::DemoteFailedVoter),
+        ] {
+            let line = lines.iter().find(|line| line.text.contains(words));
+            let line = line.unwrap_or_else(|| panic!("no “{words}” in {texts:#?}"));
+            assert!(line.pictures.len() as f64 * FRAME_MS >= 1_400.0, "{words}");
+            for picture in &line.pictures {
+                assert_eq!(
+                    picture.panels[0].pd_activity,
+                    Some(PdActivity::Recovery(stage)),
+                    "{words}"
+                );
+            }
+        }
+        let played = model.runs.run().clusters()[0].cluster.fingerprint();
+        assert_eq!(played, story.steps[4].panels[0].view.fingerprint);
     }
 }

@@ -187,45 +187,6 @@ fn hand_in_all(tab: &mut CourseTab) -> &AnswerBundle {
 }
 
 #[test]
-fn hand_in_all_gives_the_trainer_this_students_best_attempts_with_their_hints() {
-    let shared = MemoryArea::default();
-    let mut tab = with_solved(&shared, "Ann", "scale-in").at("?lesson=majority");
-    tab.send(LessonMsg::ToTask);
-    tab.send(Msg::Exercise(ExerciseMsg::Hint));
-    solve(&mut tab.model);
-    tab.keep_progress();
-    tab.send(Msg::Exercise(ExerciseMsg::BackToStart));
-    type_line(&mut tab.model, "pd-ctl store");
-    tab.send(Msg::Exercise(ExerciseMsg::Hint));
-
-    // One more lesson is left in its task, and one before it.
-    let mut tab = tab.at("?lesson=elections");
-    tab.send(LessonMsg::ToTask);
-    let mut overview = tab.at("?lesson=scale-out").at("");
-    assert_eq!(hand_in_all(&mut overview).not_stored.len(), 1, "scale-in came from a file");
-
-    let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    trainer.send(TrainerMsg::AddAnswerFile("a.txt".into(), Ok(overview.download.clone())));
-    let answers = &trainer.trainer().answers;
-    let rows = answers.table.as_ref().expect("the file is checked").rows();
-    let results: Vec<_> = rows.iter().map(|row| (&*row.name, row.result, row.hints)).collect();
-    assert_eq!(results, [("Ann", Assessment::Solved, 1), ("Ann", Assessment::NotSolved, 0)]);
-    assert_eq!(answers.grid.as_ref().map(|grid| grid.solved_count(2)), Some(1));
-
-    overview.sign_in("Bo");
-    assert!(hand_in_all(&mut overview).links.is_empty());
-
-    overview.sign_in("Ann");
-    assert_eq!(hand_in_all(&mut overview).links.len(), 2);
-
-    overview.send(ProgressMsg::AskReset);
-    overview.send(ProgressMsg::Reset);
-    assert!(overview.model.choices.classroom.hand_in_stage().is_none());
-    assert!(hand_in_all(&mut overview).links.is_empty());
-    assert_eq!(shared.get("regionscope.hints.1").as_deref(), Some(""));
-}
-
-#[test]
 fn a_lesson_stays_solved_for_hand_in_all_after_an_experiment() {
     let mut tab = CourseTab::new(&MemoryArea::default(), "");
     tab.sign_in("learner-2");
@@ -241,34 +202,6 @@ fn a_lesson_stays_solved_for_hand_in_all_after_an_experiment() {
     let mut overview = tab.at("");
     let bundle = hand_in_all(&mut overview);
     assert_eq!((bundle.solved_count, bundle.not_stored.len()), (1, 0));
-}
-
-#[test]
-fn lessons_that_were_solved_without_a_name_are_handed_in_under_the_first_name() {
-    let mut tab = CourseTab::new(&MemoryArea::default(), "");
-    for lesson in ["?lesson=majority", "?lesson=bring-it-back"] {
-        tab = tab.at(lesson);
-        tab.send(LessonMsg::ToTask);
-        solve(&mut tab.model);
-        tab.keep_progress();
-        tab.send(TICK);
-    }
-
-    let mut overview = tab.at("");
-    overview.send(HandInAllMsg::Start);
-    overview.send(ProgressMsg::AskName);
-    overview.sign_in("Ann");
-    overview.send(HandInAllMsg::Download);
-
-    let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
-    trainer.send(TrainerMsg::AddAnswerFile("a.txt".into(), Ok(overview.download.clone())));
-    let rows = trainer.trainer().answers.table.as_ref().expect("the file is checked").rows();
-    let results: Vec<_> =
-        rows.iter().map(|row| (&*row.name, row.result, &*row.reason.en)).collect();
-    assert_eq!(results, [("Ann", Assessment::Solved, "Solved without a name"); 2]);
-
-    overview.sign_in("Bo");
-    assert!(hand_in_all(&mut overview).links.is_empty(), "the next student gets none of them");
 }
 
 #[test]
@@ -302,4 +235,75 @@ fn hand_in_all_has_each_finished_drill_once() {
     }
 
     assert_eq!(hand_in_all(&mut tab.at("")).solved_count, 2);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn hand_in_all_gives_the_trainer_this_students_best_attempts_with_their_hints() {
+        let shared = MemoryArea::default();
+        let mut tab = with_solved(&shared, "Ann", "scale-in").at("?lesson=majority");
+        tab.send(LessonMsg::ToTask);
+        tab.send(Msg::Exercise(ExerciseMsg::Hint));
+        solve(&mut tab.model);
+        tab.keep_progress();
+        tab.send(Msg::Exercise(ExerciseMsg::BackToStart));
+        type_line(&mut tab.model, "pd-ctl store");
+        tab.send(Msg::Exercise(ExerciseMsg::Hint));
+
+        // One more lesson is left in its task, and one before it.
+        let mut tab = tab.at("?lesson=elections");
+        tab.send(LessonMsg::ToTask);
+        let mut overview = tab.at("?lesson=scale-out").at("");
+        assert_eq!(hand_in_all(&mut overview).not_stored.len(), 1, "scale-in came from a file");
+
+        let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+        trainer.send(TrainerMsg::AddAnswerFile("a.txt".into(), Ok(overview.download.clone())));
+        let answers = &trainer.trainer().answers;
+        let rows = answers.table.as_ref().expect("the file is checked").rows();
+        let results: Vec<_> = rows.iter().map(|row| (&*row.name, row.result, row.hints)).collect();
+        assert_eq!(results, [("Ann", Assessment::Solved, 1), ("Ann", Assessment::NotSolved, 0)]);
+        assert_eq!(answers.grid.as_ref().map(|grid| grid.solved_count(2)), Some(1));
+
+        overview.sign_in("Bo");
+        assert!(hand_in_all(&mut overview).links.is_empty());
+
+        overview.sign_in("Ann");
+        assert_eq!(hand_in_all(&mut overview).links.len(), 2);
+
+        overview.send(ProgressMsg::AskReset);
+        overview.send(ProgressMsg::Reset);
+        assert!(overview.model.choices.classroom.hand_in_stage().is_none());
+        assert!(hand_in_all(&mut overview).links.is_empty());
+        assert_eq!(shared.get("regionscope.hints.1").as_deref(), Some(""));
+    }
+
+    #[test]
+    fn lessons_that_were_solved_without_a_name_are_handed_in_under_the_first_name() {
+        let mut tab = CourseTab::new(&MemoryArea::default(), "");
+        for lesson in ["?lesson=majority", "?lesson=bring-it-back"] {
+            tab = tab.at(lesson);
+            tab.send(LessonMsg::ToTask);
+            solve(&mut tab.model);
+            tab.keep_progress();
+            tab.send(TICK);
+        }
+
+        let mut overview = tab.at("");
+        overview.send(HandInAllMsg::Start);
+        overview.send(ProgressMsg::AskName);
+        overview.sign_in("Ann");
+        overview.send(HandInAllMsg::Download);
+
+        let mut trainer = CourseTab::new(&MemoryArea::default(), "?page=trainer");
+        trainer.send(TrainerMsg::AddAnswerFile("a.txt".into(), Ok(overview.download.clone())));
+        let rows = trainer.trainer().answers.table.as_ref().expect("the file is checked").rows();
+        let results: Vec<_> =
+            rows.iter().map(|row| (&*row.name, row.result, &*row.reason.en)).collect();
+        assert_eq!(results, [("Ann", Assessment::Solved, "Solved without a name"); 2]);
+
+        overview.sign_in("Bo");
+        assert!(hand_in_all(&mut overview).links.is_empty(), "the next student gets none of them");
+    }
 }

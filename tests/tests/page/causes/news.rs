@@ -232,19 +232,6 @@ fn taking_back_ones_own_outage_is_not_told_as_the_repair_of_the_incident() {
 }
 
 #[test]
-fn removing_the_learner_in_both_releases_tells_the_harm_to_the_fixed_one() {
-    let mut pair = after("tikv-18440", "pd-ctl operator add remove-peer 52973 503", 0);
-
-    let mut headlines = String::new();
-    for _ in 0..20 {
-        pair.wait(500);
-        headlines += &pair.narrate_with_symptom().headline;
-    }
-
-    assert!(headlines.contains("and analytics fail in Fix too."), "{headlines}");
-}
-
-#[test]
 fn a_tombstone_that_pd_keeps_is_not_said_to_be_erased() {
     let [bug, fix] = [0, 1].map(|release| {
         let mut play = Play::at_end_of("tikv-18458", release);
@@ -276,4 +263,21 @@ fn only_the_started_stores_with_a_member_are_said_to_catch_up() {
 
     let headline = play.narrate(Some(RegionId(130))).headline;
     assert!(headline.starts_with("TiKV 4 "), "{headline}");
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn removing_the_learner_in_both_releases_tells_the_harm_to_the_fixed_one() {
+        let mut pair = after("tikv-18440", "pd-ctl operator add remove-peer 52973 503", 0);
+
+        let mut headlines = String::new();
+        for _ in 0..20 {
+            pair.wait(500);
+            headlines += &pair.narrate_with_symptom().headline;
+        }
+
+        assert!(headlines.contains("and analytics fail in Fix too."), "{headlines}");
+    }
 }

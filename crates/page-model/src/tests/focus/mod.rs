@@ -254,22 +254,22 @@ mod slow {
         }
         expect_file!["divergences.txt"].assert_eq(&transcript);
     }
-}
 
-#[test]
-fn why_calls_its_answer_the_same_in_both_releases_only_if_the_headline_is() {
-    let mut model = played_through("tikv-18440");
-    send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(0))));
-    enter(&mut model, "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0");
-    for _ in 0..20 {
-        enter(&mut model, "wait 5s");
+    #[test]
+    fn why_calls_its_answer_the_same_in_both_releases_only_if_the_headline_is() {
+        let mut model = played_through("tikv-18440");
+        send(&mut model, Msg::Console(ConsoleMsg::SetTarget(ClusterTarget::One(0))));
+        enter(&mut model, "ALTER TABLE tpcc.stock SET TIFLASH REPLICA 0");
+        for _ in 0..20 {
+            enter(&mut model, "wait 5s");
+            send(&mut model, Msg::SidePanel(SidePanelMsg::AskNarrator));
+            let answer = model.shown.panel().why.as_ref().expect("Why? is open");
+            assert_eq!(answer.clusters, [0], "{:?}", answer.narrated);
+        }
+
+        let mut model = lab(library::PLAYGROUND);
+        enter(&mut model, "stop store 503; wait 30s");
         send(&mut model, Msg::SidePanel(SidePanelMsg::AskNarrator));
-        let answer = model.shown.panel().why.as_ref().expect("Why? is open");
-        assert_eq!(answer.clusters, [0], "{:?}", answer.narrated);
+        assert_eq!(model.shown.panel().why.as_ref().expect("Why? is open").clusters, [0, 1]);
     }
-
-    let mut model = lab(library::PLAYGROUND);
-    enter(&mut model, "stop store 503; wait 30s");
-    send(&mut model, Msg::SidePanel(SidePanelMsg::AskNarrator));
-    assert_eq!(model.shown.panel().why.as_ref().expect("Why? is open").clusters, [0, 1]);
 }

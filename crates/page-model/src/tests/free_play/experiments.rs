@@ -29,38 +29,6 @@ fn tried_questions(visitor: &mut Visitor) -> Vec<&'static str> {
 }
 
 #[test]
-fn the_filled_button_leads_through_each_experiment_once_and_then_starts_over() {
-    let mut visitor = after(&[]);
-    let mut labels = Vec::new();
-    loop {
-        let label = visitor.button();
-        if label == "Start over" {
-            break;
-        }
-        if visitor.model.runs.cluster_view(0).findings.faults.is_empty() {
-            labels.push(label);
-        }
-        visitor.act("suggestion");
-        assert!(visitor.transcript.matches("> suggestion").count() < 20, "{}", visitor.transcript);
-    }
-
-    let expected = [
-        "Stop the leader, TiKV 1",
-        "Cut the leader off",
-        "Stop TiFlash 502",
-        "Fill the disk of TiKV",
-        "Stop PD",
-        "Stop TiKV",
-        "Fail zone dc1",
-    ];
-    assert_eq!(labels.len(), expected.len(), "{}", visitor.transcript);
-    assert!(
-        labels.iter().zip(expected).all(|(label, start)| label.starts_with(start)),
-        "{labels:?}"
-    );
-}
-
-#[test]
 fn an_experiment_is_tried_by_any_input_that_amounts_to_it_until_that_is_undone() {
     let mut visitor = after(&["switch 5", "switch 5"]);
     assert_eq!(tried_questions(&mut visitor), [""; 0], "TiKV 5 was a follower");
@@ -162,4 +130,44 @@ fn a_failing_lookup_leads_to_its_fix_and_to_the_risk_of_that() {
 #[test]
 fn the_steps_of_a_story_do_not_count_as_tried() {
     assert_eq!(tried_questions(&mut Visitor::at_end_of("tikv-19980")), [""; 0]);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn the_filled_button_leads_through_each_experiment_once_and_then_starts_over() {
+        let mut visitor = after(&[]);
+        let mut labels = Vec::new();
+        loop {
+            let label = visitor.button();
+            if label == "Start over" {
+                break;
+            }
+            if visitor.model.runs.cluster_view(0).findings.faults.is_empty() {
+                labels.push(label);
+            }
+            visitor.act("suggestion");
+            assert!(
+                visitor.transcript.matches("> suggestion").count() < 20,
+                "{}",
+                visitor.transcript
+            );
+        }
+
+        let expected = [
+            "Stop the leader, TiKV 1",
+            "Cut the leader off",
+            "Stop TiFlash 502",
+            "Fill the disk of TiKV",
+            "Stop PD",
+            "Stop TiKV",
+            "Fail zone dc1",
+        ];
+        assert_eq!(labels.len(), expected.len(), "{}", visitor.transcript);
+        assert!(
+            labels.iter().zip(expected).all(|(label, start)| label.starts_with(start)),
+            "{labels:?}"
+        );
+    }
 }

@@ -168,19 +168,6 @@ fn a_tiup_command_that_ends_at_once_is_not_called_running() {
 }
 
 #[test]
-fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
-    assert_headlines(&[(
-        &["store 2 > Isolate", "replica 2 > Make it the leader"],
-        "TiKV 2 cannot become the leader of Region 60.",
-    )]);
-    let visitor =
-        after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery > Run"]);
-    let sentence = &visitor.model.shown.narration().sentence;
-    assert!(sentence.starts_with("TiFlash 503 is cut off from"), "{sentence}");
-    assert!(visitor.transcript.contains("Unsafe recovery is waiting for TiFlash 503."));
-}
-
-#[test]
 fn an_election_is_awaited_while_full_disks_stop_other_regions() {
     let visitor = after(&["store 5 > Fill the disk", "store 1 > Lose the disk"]);
     let headline = &visitor.model.shown.narration().headline;
@@ -546,4 +533,21 @@ fn a_command_for_one_cluster_shows_both_and_a_click_on_the_other_changes_neither
         stores.filter(|store| store.is_stopped()).map(|store| store.id.0).collect::<Vec<_>>()
     };
     assert_eq!([stopped(0), stopped(1)], [vec![], vec![1]]);
+}
+
+mod slow {
+    use super::*;
+
+    #[test]
+    fn a_store_out_of_reach_is_named_as_what_holds_an_action_up() {
+        assert_headlines(&[(
+            &["store 2 > Isolate", "replica 2 > Make it the leader"],
+            "TiKV 2 cannot become the leader of Region 60.",
+        )]);
+        let visitor =
+            after(&["store 503 > Isolate", "store 1 > Lose the disk", "Unsafe recovery > Run"]);
+        let sentence = &visitor.model.shown.narration().sentence;
+        assert!(sentence.starts_with("TiFlash 503 is cut off from"), "{sentence}");
+        assert!(visitor.transcript.contains("Unsafe recovery is waiting for TiFlash 503."));
+    }
 }
