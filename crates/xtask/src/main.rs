@@ -29,6 +29,7 @@ mod pictures;
 mod protoc;
 mod quiet;
 mod serve;
+mod site_stamp;
 mod sizes;
 mod stopwatch;
 mod sweep;

@@ -14,6 +14,7 @@ use crate::{
     bundle::{self, LAB_MODULE, MODULES, PROBES, Profile},
     folder,
     quiet::{self, OnProgress},
+    site_stamp::{SiteInputs, stamp},
     test_program::TESTED_PACKAGES,
     tools,
     workspace::{WASM, Workspace},
@@ -73,15 +74,28 @@ pub(crate) fn build_with_progress(
     let generator = build_generator(workspace, on_progress)?;
 
     on_stage(BuildStage::Pages)?;
+    let inputs = SiteInputs { bundle: &bundle, generator: &generator, address: options.address };
+    write_site(workspace, &inputs)
+}
+
+/// Runs the generator and replaces `dist/`, unless `dist/` was written from the same inputs.
+fn write_site(workspace: &Workspace, inputs: &SiteInputs) -> Result<()> {
+    let dist = workspace.dist();
+    let stamp_file = workspace.target().join("site.stamp");
+    if dist.is_dir() && fs::read_to_string(&stamp_file).ok() == Some(stamp(inputs, &dist)?) {
+        return Ok(());
+    }
+
     let site = workspace.target().join("site");
     folder::remove(&site)?;
-    let mut generator = workspace.command(generator);
-    quiet::run(generator.args([&bundle, &site]).args(options.address), "writing the pages")
-        .context("the site cannot be written")?;
+    let mut generator = workspace.command(inputs.generator);
+    generator.args([inputs.bundle, &site]).args(inputs.address);
+    quiet::run(&mut generator, "writing the pages").context("the site cannot be written")?;
 
-    folder::remove(&workspace.dist())?;
+    folder::remove(&dist)?;
     // Renaming fails if the target folder is on another disk.
-    fs::rename(&site, workspace.dist()).or_else(|_| folder::copy(&site, &workspace.dist()))
+    fs::rename(&site, &dist).or_else(|_| folder::copy(&site, &dist))?;
+    Ok(fs::write(stamp_file, stamp(inputs, &dist)?)?)
 }
 
 /// Compiles the site's generator, and returns its path.
