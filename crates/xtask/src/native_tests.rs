@@ -17,15 +17,15 @@ pub(crate) const FIRST_TIER: [&str; 4] = ["--skip", "slow::", "--skip", "random:
 pub(crate) const SECOND_TIER: [&str; 2] = ["slow::", "random::"];
 pub(crate) const RANDOM: [&str; 1] = ["random::"];
 
-/// Selects the unit tests of `sim`, unoptimized: optimizing takes far longer than running them.
-/// The two other packages have no library, so `--lib` builds nothing of them. Selecting them keeps
-/// the features of shared dependencies the same, so that those are not compiled again.
-const SIM_UNIT_TESTS: [&str; 7] = [
-    "--package=regionscope-sim",
-    "--package=regionscope",
-    "--package=wasm",
+/// Selects the library of `sim` alone. The two other packages have no library, so `--lib` and
+/// `--doc` build nothing of them. Selecting them keeps the features of shared dependencies the
+/// same, so that those are not compiled again.
+const SIM_ALONE: [&str; 4] =
+    ["--package=regionscope-sim", "--package=regionscope", "--package=wasm", "--locked"];
+
+/// Builds the unit tests of `sim` unoptimized: optimizing takes far longer than running them.
+const UNOPTIMIZED_UNIT_TESTS: [&str; 3] = [
     "--lib",
-    "--locked",
     "--config=profile.dev.package.regionscope-sim.opt-level=0",
     "--config=profile.dev.package.regionscope-sim.codegen-units=256",
 ];
@@ -38,15 +38,17 @@ const PARALLEL_PROGRAMS: usize = 2;
 pub(crate) fn compile(workspace: &Workspace) -> Result<Vec<TestProgram>> {
     let without_sim = [&TESTED_PACKAGES[..], &["--exclude=regionscope-sim"]].concat();
     let mut programs = TestProgram::compile(workspace, &without_sim)?;
-    programs.extend(TestProgram::compile(workspace, &SIM_UNIT_TESTS)?);
+    let sim = [&SIM_ALONE[..], &UNOPTIMIZED_UNIT_TESTS].concat();
+    programs.extend(TestProgram::compile(workspace, &sim)?);
     programs.extend(TestProgram::compile(workspace, &["--package", "xtask", "--locked"])?);
     Ok(programs)
 }
 
-/// Runs the examples in the documentation.
+/// Runs the examples in the documentation. Only `sim` has any, and selecting all packages would
+/// compile libraries that no test needs.
 pub(crate) fn doctests(workspace: &Workspace) -> Result<TestCounts> {
     let mut examples = workspace.cargo(&["test", "--doc"]);
-    TestCounts::from_command(examples.args(TESTED_PACKAGES), "testing the documentation's example")
+    TestCounts::from_command(examples.args(SIM_ALONE), "testing the documentation's example")
 }
 
 /// Runs the tests that `filters` choose. Without any, all tests run.
