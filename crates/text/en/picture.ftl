@@ -22,7 +22,8 @@ picture-voter = Voter
 picture-would-help = Starting helps
 picture-would-help-short = Start
 picture-follower = Follower
-picture-follower-means = copies, can vote
+picture-follower-means = gets writes, has a vote
+picture-follower-means-short = has a vote
 picture-leaderless-means = has no leader
 picture-leads = { $count ->
     [one] leads 1 Region
@@ -281,13 +282,13 @@ decided-trusted-storage = I *kept* my saved record and *rejected* the leader's r
 decided-trusted-storage-short = I believed *my saved record*.
 decided-trusted-leader = I *dropped* my saved record and *accepted* the leader's report.
 decided-trusted-leader-short = I believed *the leader*.
-picture-stage-collect = collect the stores' reports
-picture-stage-tombstone = destroy learners that are ahead
-picture-stage-merge = force leaders for merges
-picture-stage-force = force a leader
-picture-stage-demote = demote the failed voters
-picture-stage-create = create empty Regions
-picture-stage-exit = end the forced leadership
+picture-stage-collect = collecting the stores' reports
+picture-stage-tombstone = destroying learners that are ahead
+picture-stage-merge = forcing leaders for merges
+picture-stage-force = forcing a leader
+picture-stage-demote = demoting the failed voters
+picture-stage-create = creating empty Regions
+picture-stage-exit = ending the forced leadership
 picture-pd-unreported = No record of Region { $region }: waits for a leader's report
 picture-pd-unreported-medium = No record: waits for a leader's report
 picture-pd-unreported-short = Waits for a leader's report
@@ -320,8 +321,8 @@ picture-still-thinks-of = { $count ->
 }
 picture-no-heartbeat-yet = No report to PD yet
 picture-no-heartbeat-yet-of = { $count ->
-    [one] { $stores } is running, but has sent no report to PD yet
-   *[other] { $stores } are running, but have sent no report to PD yet
+    [one] { $stores } is running, but PD is still waiting for its next report
+   *[other] { $stores } are running, but PD is still waiting for their next reports
 }
 picture-down-peer = replica down
 picture-pending-peer = replica lags
@@ -407,7 +408,7 @@ picture-tiflash-leaving-short = Replica leaving
 picture-tiflash-copied = TiFlash copied, not ready
 picture-tiflash-copied-short = TiFlash not ready
 picture-tiflash-fails = TiFlash fails
-picture-index-not-copied = TiFlash skips indexes
+picture-index-not-copied = Indexes stay on TiKV
 picture-lost = { $count ->
     [one] { $count } write lost
    *[other] { $count } writes lost

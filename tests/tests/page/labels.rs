@@ -252,7 +252,8 @@ fn the_bar_of_pd_says_what_it_still_thinks_after_a_failure_and_after_a_repair() 
         for zoom in BOTH_DISTANCES {
             let texts = play.texts(zoom);
             let label = match belief {
-                "Disconnected" => "report to PD yet".to_owned(),
+                "Disconnected" if zoom == CLOSE => "No report to PD yet".to_owned(),
+                "Disconnected" => "PD is still waiting for its next report".to_owned(),
                 "Up" | "Down" => format!(" is {belief}"),
                 _ => format!("PD still thinks: {belief}"),
             };
@@ -282,7 +283,7 @@ fn the_picture_says_which_table_a_region_belongs_to_and_which_rows_are_indexes()
     assert!(play.texts(CLOSE).contains("Region 60 | of table “stock”"), "{}", play.texts(CLOSE));
     // The table `orders` has an index too, but no TiFlash replica.
     let texts = play.texts(ZoomLevel::Cluster);
-    assert_eq!(texts.matches("TiFlash skips indexes").count(), 1, "{texts}");
+    assert_eq!(texts.matches("Indexes stay on TiKV").count(), 1, "{texts}");
 }
 
 #[test]

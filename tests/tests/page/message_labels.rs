@@ -161,7 +161,7 @@ fn no_label_lies_on_the_path_of_a_message() {
     for (zoom, size, label) in [
         (CLOSE, DESKTOP, "slow link"),
         (CLOSE, PHONE, "slow link"),
-        (ZoomLevel::Cluster, DESKTOP, "TiFlash skips indexes"),
+        (ZoomLevel::Cluster, DESKTOP, "Indexes stay on TiKV"),
         (ZoomLevel::Cluster, DESKTOP, "Learner"),
     ] {
         let (drawing, messages) = drawing_with_messages(zoom, size);

@@ -181,7 +181,7 @@ impl ReportPage<'_> {
         Caption { name, fault }
     }
 
-    /// Adds "each" or "in total" to a text with a number of Regions, if the row has several tables.
+    /// Adds "per table" or "in total" to a number of Regions, if the row has several tables.
     pub(super) fn qualify_count(&self, row: &TableGroup, number: String) -> String {
         match row.tables.len() {
             0 | 1 => number,

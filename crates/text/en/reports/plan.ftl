@@ -364,7 +364,7 @@ plan-page-more-tables = { $count ->
     [one] { $table } + { $count } table
    *[other] { $table } + { $count } tables
 }
-plan-page-each = { $number } each
+plan-page-each = { $number } per table
 plan-page-in-total = { $number } in total
 plan-page-live = Open in the lab
 plan-page-good-to-know = Good to know

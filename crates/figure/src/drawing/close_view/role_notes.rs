@@ -79,7 +79,9 @@ pub(crate) fn role_note(
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
         }
-        (None, ReplicaState::Follower) => &["picture-follower-means"],
+        (None, ReplicaState::Follower) => {
+            &["picture-follower-means", "picture-follower-means-short"]
+        }
         (None, ReplicaState::Leaderless) => &["picture-leaderless-means"],
         (None, ReplicaState::Learner) if member.engine == Engine::TiFlash => {
             &["picture-tiflash-means", "picture-tiflash-means-short", "picture-learner-means"]

@@ -360,7 +360,7 @@ fn draw_replicas(
     mark_replicas_to_fix(pen, row, band, row_radius);
 }
 
-/// Draws "TiFlash skips indexes" where an index row crosses the first running TiFlash card. That
+/// Draws "Indexes stay on TiKV" where an index row crosses the first running TiFlash card. That
 /// explains why the row has no learner there. An authored scene leaves this to its text.
 fn draw_index_note(pen: &mut Pen<'_>, row: &Row, band: Band) {
     let mut columns = pen.panel.columns.iter();

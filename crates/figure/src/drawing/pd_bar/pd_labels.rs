@@ -233,7 +233,8 @@ fn pd_belief(belief: PdBelief, lang: Lang) -> Vec<String> {
 pub(crate) fn outdated_status(columns: &[Column], naming: Naming<'_>) -> Option<String> {
     let first = columns.first().filter(|column| !column.is_report_overdue)?;
     let Some(PdBelief::Status(status)) = first.pd_belief else { return None };
-    let ids: Vec<_> = columns.iter().flat_map(|column| &column.stores).copied().collect();
+    let mut ids: Vec<_> = columns.iter().flat_map(|column| &column.stores).copied().collect();
+    ids.sort();
     let (lang, stores, count) = (naming.lang, naming.stores(&ids), ids.len());
     Some(if status == StoreStatus::Disconnected {
         text!(lang, "picture-no-heartbeat-yet-of", stores, count)
