@@ -383,8 +383,8 @@ fn measure_in_browser(workspace: &Workspace) -> Result<BTreeMap<String, String>>
     medians(|| run_bench(&mut page_bench))
 }
 
-/// Runs a measuring program, and returns its output. Each line is also printed at once, because
-/// the table comes only after half an hour or more, and not at all if a later program fails.
+/// Runs a measuring program, and returns its output. Prints each line as it arrives, because the
+/// final table takes half an hour or more, and is lost if a later program fails.
 fn run_bench(program: &mut Command) -> Result<String> {
     let mut bench = program.stdout(Stdio::piped()).spawn().context("cannot start a bench")?;
     let mut output = String::new();

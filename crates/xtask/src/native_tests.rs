@@ -17,9 +17,8 @@ pub(crate) const FIRST_TIER: [&str; 4] = ["--skip", "slow::", "--skip", "random:
 pub(crate) const SECOND_TIER: [&str; 2] = ["slow::", "random::"];
 pub(crate) const RANDOM: [&str; 1] = ["random::"];
 
-/// Selects the library of `sim` alone. The two other packages have no library, so `--lib` and
-/// `--doc` build nothing of them. Selecting them keeps the features of shared dependencies the
-/// same, so that those are not compiled again.
+/// With `--lib` or `--doc`, selects only `sim`, because the two other packages have no library.
+/// They are listed so that shared dependencies keep their features and are not compiled again.
 const SIM_ALONE: [&str; 4] =
     ["--package=regionscope-sim", "--package=regionscope", "--package=wasm", "--locked"];
 

@@ -82,7 +82,9 @@ pub(crate) fn build_with_progress(
 fn write_site(workspace: &Workspace, inputs: &SiteInputs) -> Result<()> {
     let dist = workspace.dist();
     let stamp_file = workspace.target().join("site.stamp");
-    if dist.is_dir() && fs::read_to_string(&stamp_file).ok() == Some(stamp(inputs, &dist)?) {
+    // Another command may rebuild the generator while it runs, so the inputs are hashed first.
+    let inputs_hash = inputs.current_hash()?;
+    if dist.is_dir() && fs::read_to_string(&stamp_file).ok() == Some(stamp(inputs_hash, &dist)?) {
         return Ok(());
     }
 
@@ -95,7 +97,7 @@ fn write_site(workspace: &Workspace, inputs: &SiteInputs) -> Result<()> {
     folder::remove(&dist)?;
     // Renaming fails if the target folder is on another disk.
     fs::rename(&site, &dist).or_else(|_| folder::copy(&site, &dist))?;
-    Ok(fs::write(stamp_file, stamp(inputs, &dist)?)?)
+    Ok(fs::write(stamp_file, stamp(inputs_hash, &dist)?)?)
 }
 
 /// Compiles the site's generator, and returns its path.

@@ -9,7 +9,7 @@ use anyhow::Result;
 
 use crate::folder;
 
-/// All that a site's files are made from.
+/// Everything that the site is generated from.
 pub(crate) struct SiteInputs<'a> {
     /// The folder with the modules, scripts, styles and the manual.
     pub(crate) bundle: &'a Path,
@@ -19,21 +19,28 @@ pub(crate) struct SiteInputs<'a> {
     pub(crate) address: Option<&'a str>,
 }
 
-/// A hash that changes with any of the `inputs`, and with any file in the folder `site`.
-///
-/// Each build copies the bundle anew, so the content of its files counts. For the other files the
-/// time of the last change is enough.
-pub(crate) fn stamp(inputs: &SiteInputs, site: &Path) -> Result<String> {
-    let mut hasher = DefaultHasher::new();
-    inputs.address.hash(&mut hasher);
-    fs::metadata(inputs.generator)?.modified()?.hash(&mut hasher);
-    for file in folder::files(inputs.bundle)? {
-        (&file, fs::read(&file)?).hash(&mut hasher);
+impl SiteInputs<'_> {
+    /// A hash of the inputs as they are now. The bundle is hashed by content, because each build
+    /// rewrites its files. The generator is hashed by its modification time.
+    pub(crate) fn current_hash(&self) -> Result<u64> {
+        let mut hasher = DefaultHasher::new();
+        self.address.hash(&mut hasher);
+        fs::metadata(self.generator)?.modified()?.hash(&mut hasher);
+        for file in folder::files(self.bundle)? {
+            (&file, fs::read(&file)?).hash(&mut hasher);
+        }
+        Ok(hasher.finish())
     }
+}
+
+/// A text that changes with the hash of the inputs, and when a file in the folder `site` is added,
+/// removed or modified.
+pub(crate) fn stamp(inputs_hash: u64, site: &Path) -> Result<String> {
+    let mut hasher = DefaultHasher::new();
     for file in folder::files(site)? {
         (&file, fs::metadata(&file)?.modified()?).hash(&mut hasher);
     }
-    Ok(hasher.finish().to_string())
+    Ok(format!("{inputs_hash} {}", hasher.finish()))
 }
 
 #[cfg(test)]
@@ -46,7 +53,8 @@ mod tests {
     #[test]
     fn the_stamp_changes_with_each_input_and_with_the_site() -> Result<()> {
         let root = tempfile::tempdir()?;
-        let [bundle, generator, site] = ["bundle", "site", "dist"].map(|n| root.path().join(n));
+        let [bundle, generator, site] =
+            ["bundle", "generator", "site"].map(|name| root.path().join(name));
         let (style, page) = (bundle.join("style.css"), site.join("index.html"));
         fs::create_dir(&bundle)?;
         fs::create_dir(&site)?;
@@ -59,8 +67,10 @@ mod tests {
                 .open(file)?
                 .set_modified(UNIX_EPOCH + Duration::from_secs(9))
         };
-        let stamp_for =
-            |address| stamp(&SiteInputs { bundle: &bundle, generator: &generator, address }, &site);
+        let stamp_for = |address| {
+            let inputs = SiteInputs { bundle: &bundle, generator: &generator, address };
+            stamp(inputs.current_hash()?, &site)
+        };
 
         let mut stamps = vec![stamp_for(None)?];
         touch(&style)?;
