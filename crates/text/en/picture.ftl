@@ -22,7 +22,7 @@ picture-voter = Voter
 picture-would-help = Starting helps
 picture-would-help-short = Start
 picture-follower = Follower
-picture-follower-means = gets writes, has a vote
+picture-follower-means = copies writes, has a vote
 picture-follower-means-short = has a vote
 picture-leaderless-means = has no leader
 picture-leads = { $count ->
@@ -321,8 +321,8 @@ picture-still-thinks-of = { $count ->
 }
 picture-no-heartbeat-yet = No report to PD yet
 picture-no-heartbeat-yet-of = { $count ->
-    [one] { $stores } is running, but PD is still waiting for its next report
-   *[other] { $stores } are running, but PD is still waiting for their next reports
+    [one] { $stores } is running, but its next report has not reached PD yet
+   *[other] { $stores } are running, but their next reports have not reached PD yet
 }
 picture-down-peer = replica down
 picture-pending-peer = replica lags

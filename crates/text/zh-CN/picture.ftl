@@ -22,7 +22,7 @@ picture-voter = Voter
 picture-would-help = 启动它有用
 picture-would-help-short = 启动
 picture-follower = Follower
-picture-follower-means = 接收写入，参与投票
+picture-follower-means = 复制写入，参与投票
 picture-follower-means-short = 参与投票
 picture-leaderless-means = 没有 Leader
 picture-leads = 担任 { $count } 个 Leader
@@ -298,7 +298,7 @@ picture-still-thinks-of = { $count ->
 }
 picture-no-heartbeat-yet = 尚未向 PD 上报
 picture-no-heartbeat-yet-of = { $count ->
-   *[other] { $stores } 正在运行，但尚未向 PD 上报
+   *[other] { $stores } 正在运行，但下一次上报尚未到达 PD
 }
 picture-down-peer = 副本无响应
 picture-pending-peer = 副本落后

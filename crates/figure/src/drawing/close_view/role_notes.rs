@@ -60,7 +60,7 @@ pub(crate) fn role_note(
 
     // The long wordings are used only where they are true. That of a log that is ahead says "cannot
     // lead", which matters only while writes fail. That of a log that is behind says "a voter",
-    // which a learner is not. The leader's says that it takes writes.
+    // which a learner is not. Those of a leader and a follower speak of writes.
     let keys: &[&'static str] = match (log_offset, member.state) {
         (Some(LogOffset::Ahead), _) if row.accepts_writes => &["picture-ahead-short"],
         (Some(LogOffset::Ahead), _) => {
@@ -79,6 +79,7 @@ pub(crate) fn role_note(
         (None, ReplicaState::Follower | ReplicaState::Leaderless) if member.is_candidate => {
             &["picture-candidate-means"]
         }
+        (None, ReplicaState::Follower) if !row.accepts_writes => &["picture-follower-means-short"],
         (None, ReplicaState::Follower) => {
             &["picture-follower-means", "picture-follower-means-short"]
         }
