@@ -22,7 +22,7 @@ use crate::{
     page::{self, BuildOptions},
     quiet, sizes,
     stopwatch::Stopwatch,
-    workspace::Workspace,
+    workspace::{self, Workspace},
 };
 
 /// A measurement and its budget. docs/measurements.md has the current figures.
@@ -400,8 +400,7 @@ fn run_bench(program: &mut Command) -> Result<String> {
 /// Runs `regionscope` to its end, and returns how long that took. Fails if the program fails.
 fn time_program(program: &mut Command) -> Result<Duration> {
     let stopwatch = Stopwatch::start();
-    let status = program.stdout(Stdio::null()).status().context("cannot start the program")?;
-    ensure!(status.success(), "{program:?} failed");
+    workspace::run(program.stdout(Stdio::null()))?;
     Ok(stopwatch.elapsed())
 }
 
