@@ -14,6 +14,12 @@ const MAX_WINDOW_SHARE = 0.3;
  */
 const fittedFor = new WeakMap();
 
+/**
+ * The CSS height of each caption's row after the caption was last fitted.
+ * @type {WeakMap<Element, string>}
+ */
+const rowHeights = new WeakMap();
+
 /** @param {HTMLElement} caption */
 const fit = (caption) => {
   Object.assign(caption.style, { fontSize: "", maxHeight: "", overflowY: "" });
@@ -34,14 +40,29 @@ const fit = (caption) => {
   if (caption.clientHeight > maxHeight) Object.assign(caption.style, { maxHeight: `${maxHeight}px`, overflowY: "auto" });
 };
 
+/**
+ * Fits the captions while their rows keep their earlier heights. Otherwise each font size that is
+ * tried would resize the picture, and the browser would lay out all its labels again.
+ * @param {HTMLElement[]} captions
+ */
+const fitTogether = (captions) => {
+  const rows = captions.flatMap((caption) => caption.parentElement ?? []);
+  for (const row of rows) row.style.height = rowHeights.get(row) ?? "";
+  for (const caption of captions) fit(caption);
+  for (const row of rows) row.style.height = "";
+  for (const row of rows) rowHeights.set(row, `${row.getBoundingClientRect().height}px`);
+};
+
 // The picture changes the document in every frame, so only a caption that has changed is measured.
 const fitChanged = () => {
+  const changed = [];
   for (const caption of document.querySelectorAll(CAPTIONS)) {
     const state = `${caption.closest(".app")?.className} ${caption.textContent}`;
     if (fittedFor.get(caption) === state || !(caption instanceof HTMLElement)) continue;
     fittedFor.set(caption, state);
-    fit(caption);
+    changed.push(caption);
   }
+  fitTogether(changed);
 };
 
 const fitAll = () => {
