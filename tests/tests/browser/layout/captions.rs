@@ -46,7 +46,37 @@ fn long_words_get_smaller_and_leave_the_picture_in_its_place() -> Result<()> {
     Ok(())
 }
 
-/// Each smaller size costs the browser several milliseconds, so ordinary sentences must fit.
+/// A picture that is resized has all its labels laid out again, which slows dragging the timeline.
+#[test]
+fn the_picture_is_resized_only_once_a_caption_has_its_final_size() -> Result<()> {
+    // Notes the top of the picture whenever the page measures the sentence.
+    let watch = "const sentence = document.querySelector('.screen-sentence > p');
+        const picture = document.querySelector('.picture-box');
+        window.topsWhileFitting = [];
+        sentence.getBoundingClientRect = () => {
+            topsWhileFitting.push(picture.getBoundingClientRect().top);
+            return Element.prototype.getBoundingClientRect.call(sentence);
+        };
+        return picture.getBoundingClientRect().top;";
+    let browser = Browser::blank()?;
+    browser.visit("?incident=tikv-18872")?;
+    browser.find("[data-testid=live] svg.picture")?;
+    let top_before: f64 = serde_json::from_value(browser.execute(watch, &[])?)?;
+
+    let too_long = [json!(HEADLINE), json!(SENTENCE.repeat(3))];
+    let [top_after, bottom, _]: [f64; 3] =
+        serde_json::from_value(browser.execute(WRITE_AND_MEASURE, &too_long)?)?;
+
+    // The last measurement is that of this test.
+    let tops = browser.execute("return topsWhileFitting.slice(0, -1)", &[])?;
+    let tops: Vec<f64> = serde_json::from_value(tops)?;
+    ensure!(tops.len() > 1, "the page tried no smaller font size");
+    ensure!(tops.iter().all(|top| *top == top_before), "it moved from {top_before} to {tops:?}");
+    ensure!(top_before < bottom && bottom <= top_after, "the sentence did not push it down");
+    Ok(())
+}
+
+/// A sentence that does not fit gets smaller type, so ordinary sentences must fit.
 #[test]
 fn beside_the_panel_the_views_leave_the_sentence_most_of_its_row() -> Result<()> {
     let browser = Browser::open()?;
