@@ -1,4 +1,4 @@
-// Keeps the picture in its place when a caption, the headline or the sentence, is long. The style
+// Keeps the picture in its place when a caption (the headline or the sentence) is long. The style
 // sheet reserves a height for each. A caption that needs more gets smaller type, down to a limit.
 // Beyond that limit it pushes the picture down, so no word is ever hidden. Only a caption that would
 // push the controls out of the window scrolls.
@@ -12,13 +12,13 @@ const MAX_WINDOW_SHARE = 0.3;
  * The text and the page's layout for which each caption was last fitted.
  * @type {WeakMap<Element, string>}
  */
-const fittedFor = new WeakMap();
+let fittedFor = new WeakMap();
 
 /**
  * The CSS height of each caption's row after the caption was last fitted.
  * @type {WeakMap<Element, string>}
  */
-const rowHeights = new WeakMap();
+let rowHeights = new WeakMap();
 
 /** @param {HTMLElement} caption */
 const fit = (caption) => {
@@ -45,10 +45,11 @@ const fit = (caption) => {
  * tried would resize the picture, and the browser would lay out all its labels again.
  * @param {HTMLElement[]} captions
  */
-const fitTogether = (captions) => {
+const fitInPinnedRows = (captions) => {
   const rows = captions.flatMap((caption) => caption.parentElement ?? []);
   for (const row of rows) row.style.height = rowHeights.get(row) ?? "";
   for (const caption of captions) fit(caption);
+  // All rows are released before any is measured, so that the browser lays out the page once.
   for (const row of rows) row.style.height = "";
   for (const row of rows) rowHeights.set(row, `${row.getBoundingClientRect().height}px`);
 };
@@ -62,11 +63,13 @@ const fitChanged = () => {
     fittedFor.set(caption, state);
     changed.push(caption);
   }
-  fitTogether(changed);
+  fitInPinnedRows(changed);
 };
 
+// What was measured holds only for one size of the window.
 const fitAll = () => {
-  for (const caption of document.querySelectorAll(CAPTIONS)) fittedFor.delete(caption);
+  fittedFor = new WeakMap();
+  rowHeights = new WeakMap();
   fitChanged();
 };
 

@@ -46,9 +46,9 @@ fn long_words_get_smaller_and_leave_the_picture_in_its_place() -> Result<()> {
     Ok(())
 }
 
-/// A picture that is resized has all its labels laid out again, which slows dragging the timeline.
+/// A picture that is pushed down also shrinks, and laying out its labels again is slow.
 #[test]
-fn the_picture_is_resized_only_once_a_caption_has_its_final_size() -> Result<()> {
+fn the_picture_stays_in_its_place_while_font_sizes_are_tried() -> Result<()> {
     // Notes the top of the picture whenever the page measures the sentence.
     let watch = "const sentence = document.querySelector('.screen-sentence > p');
         const picture = document.querySelector('.picture-box');
@@ -67,7 +67,7 @@ fn the_picture_is_resized_only_once_a_caption_has_its_final_size() -> Result<()>
     let [top_after, bottom, _]: [f64; 3] =
         serde_json::from_value(browser.execute(WRITE_AND_MEASURE, &too_long)?)?;
 
-    // The last measurement is that of this test.
+    // The last entry is dropped, because `WRITE_AND_MEASURE` caused it, and not the page.
     let tops = browser.execute("return topsWhileFitting.slice(0, -1)", &[])?;
     let tops: Vec<f64> = serde_json::from_value(tops)?;
     ensure!(tops.len() > 1, "the page tried no smaller font size");
