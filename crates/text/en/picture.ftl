@@ -283,8 +283,8 @@ decided-trusted-storage-short = I believed *my saved record*.
 decided-trusted-leader = I *dropped* my saved record and *accepted* the leader's report.
 decided-trusted-leader-short = I believed *the leader*.
 picture-stage-collect = collecting the stores' reports
-picture-stage-tombstone = destroying learners that are ahead
-picture-stage-merge = forcing leaders for merges
+picture-stage-tombstone = destroying some TiFlash learners
+picture-stage-merge = forcing leaders for unfinished merges
 picture-stage-force = forcing a leader
 picture-stage-demote = demoting the failed voters
 picture-stage-create = creating empty Regions
@@ -321,8 +321,8 @@ picture-still-thinks-of = { $count ->
 }
 picture-no-heartbeat-yet = No report to PD yet
 picture-no-heartbeat-yet-of = { $count ->
-    [one] { $stores } is running, but its next report has not reached PD yet
-   *[other] { $stores } are running, but their next reports have not reached PD yet
+    [one] { $stores } is running, but PD shows it as Disconnected until it reports
+   *[other] { $stores } are running, but PD shows them as Disconnected until they report
 }
 picture-down-peer = replica down
 picture-pending-peer = replica lags

@@ -261,8 +261,8 @@ decided-trusted-storage-short = 我相信*存储的 Region*。
 decided-trusted-leader = 我相信 *Leader 的上报*，*丢弃了存储的 Region*。
 decided-trusted-leader-short = 我相信 *Leader 的上报*。
 picture-stage-collect = 收集各 store 的报告
-picture-stage-tombstone = 销毁日志领先的 Learner
-picture-stage-merge = 为合并强制指定 Leader
+picture-stage-tombstone = 销毁部分 TiFlash Learner
+picture-stage-merge = 为未完成的合并强制指定 Leader
 picture-stage-force = 强制指定 Leader
 picture-stage-demote = 降级故障的 Voter
 picture-stage-create = 创建空 Region
@@ -298,7 +298,7 @@ picture-still-thinks-of = { $count ->
 }
 picture-no-heartbeat-yet = 尚未向 PD 上报
 picture-no-heartbeat-yet-of = { $count ->
-   *[other] { $stores } 正在运行，但下一次上报尚未到达 PD
+   *[other] { $stores } 正在运行，但 PD 收到上报前仍显示 Disconnected
 }
 picture-down-peer = 副本无响应
 picture-pending-peer = 副本落后

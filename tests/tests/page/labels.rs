@@ -253,7 +253,7 @@ fn the_bar_of_pd_says_what_it_still_thinks_after_a_failure_and_after_a_repair() 
             let texts = play.texts(zoom);
             let label = match belief {
                 "Disconnected" if zoom == CLOSE => "No report to PD yet".to_owned(),
-                "Disconnected" => "its next report has not reached PD yet".to_owned(),
+                "Disconnected" => "PD shows it as Disconnected until it reports".to_owned(),
                 "Up" | "Down" => format!(" is {belief}"),
                 _ => format!("PD still thinks: {belief}"),
             };
